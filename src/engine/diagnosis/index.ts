@@ -27,6 +27,7 @@ export {
 } from './parse/commands/prompt.ts';
 export { plainTypography } from './parse/commands/typography.ts';
 export { parseConnection, toCommandLine } from './parse/connection.ts';
+export { ENCODED_PASSWORD, expandUrl } from './parse/connection-url.ts';
 export { OMITTED_WRAPPER } from './parse/container.ts';
 export { readTextFile } from './parse/file.ts';
 export { checkSize, LIMITS } from './parse/limits.ts';

@@ -1,6 +1,8 @@
 import {
   asCode,
   CLI,
+  ENCODED_PASSWORD,
+  expandUrl,
   OMITTED_WRAPPER,
   parseCliArguments,
   parseConnection,
@@ -29,11 +31,13 @@ export function describeConnection(text: string): { readonly note: string; reado
   const client = splitConnection(kept);
   const { container, options, isElsewhere } = client;
   const used = kept.filter((word) => word !== OMITTED_WRAPPER);
-  const isUnderstood = !isElsewhere && isFullyParsed(text, client);
+  const line = expandUrl(toCommandLine(text));
+  const isUnderstood = !isElsewhere && isFullyParsed(line, client);
   const needsPassword = options.includes('--askpass');
   const sentences = [
     container.length + options.length > 0 && `The command uses ${asCode(joinOptions(used))}.`,
     needsPassword && 'It will ask for your password.',
+    line.includes(ENCODED_PASSWORD) && 'That is percent-encoded in the URL, so type it decoded.',
     ...(container.length > 0
       ? [
           needsPassword && 'Don’t redirect its output to a file, because that would hide the prompt.',
@@ -60,10 +64,10 @@ const OMITTED = /^(?:-h 127\.0\.0\.1|-p 6379|-n 0|--user default|(?:-a|--pass|--
 /** A program in front of redis-cli, which could run it anywhere. */
 const UNKNOWN_WRAPPER = /^(?!sudo\b|.*[$#%>❯](?: |$))[a-z][\w.-]*(?: |$)/;
 
-function isFullyParsed(text: string, { container, options: kept }: Client): boolean {
-  const parts = (container.length > 0 ? toCommandLine(text) : text.trim()).split(CLI);
+function isFullyParsed(line: string, { container, options: kept }: Client): boolean {
+  const parts = line.split(CLI);
   if (container.length === 0 && parts.length > 1 && UNKNOWN_WRAPPER.test(parts[0]!)) return false;
-  const hasAddress = kept.includes('-h') || kept.includes('-s') || /127\.0\.0\.1(?::\d+)?(?:$|[\s/>'"])/.test(text);
+  const hasAddress = kept.includes('-h') || kept.includes('-s') || /^127\.0\.0\.1(?::\d+>|$)/.test(line);
   const { words, rest } = shellWords(parts.at(-1)!);
   const startsWithAddress = words[0]?.startsWith('-') === false;
   if (startsWithAddress && !hasAddress) return false;
@@ -71,8 +75,6 @@ function isFullyParsed(text: string, { container, options: kept }: Client): bool
   return (
     command.length === 0 &&
     /^>?$/.test(rest) &&
-    [...options].every(([name, value]) =>
-      name === '-u' ? hasAddress : kept.includes(name) || OMITTED.test(`${name} ${value}`),
-    )
+    [...options].every(([name, value]) => kept.includes(name) || OMITTED.test(`${name} ${value}`))
   );
 }

@@ -1,5 +1,6 @@
 import { CLI, parseCliArguments, PROGRAM } from './commands/cli-options.ts';
 import { shellWords } from './commands/shell-words.ts';
+import { expandUrl } from './connection-url.ts';
 import { CONTAINER_EXEC, OMITTED_WRAPPER, parseContainerCommand } from './container.ts';
 
 type Options = Map<string, string>;
@@ -37,7 +38,6 @@ const ALLOWED: Readonly<Record<string, RegExp>> = {
 const DEFAULTS: Readonly<Record<string, string>> = { '-h': '127.0.0.1', '-p': '6379', '-n': '0', '--user': 'default' };
 
 const MAX_LINE_LENGTH = 4000;
-const REDIS_URL = /^(?:redis|valkey)(s?):\/\/(?:([^:@]*):@)?(\[[^\]]*\]|[^:/?]*)(?::(\d+))?(?:\/(\d*))?(\?.*)?$/i;
 const PROMPT = /^\s*(?:(?:redis|valkey) )?(?:([\w.:[\]-]{1,253}):(\d+)|(\/[^\s>[(]+))(?:\[(\d+)\])?(?:\(TX\))?>(.*)/;
 /** Signs that the rest of a line runs on another machine or in a container. */
 const REMOTE =
@@ -105,7 +105,6 @@ function parseInvocation(line: string, isInRemoteShell: boolean): Invocation | u
   // Docker and Kubernetes report a missing program as `exec: "redis-cli": …`.
   if ((isProse && !container && !isWrapped) || before.endsWith('exec: "') || given.has('--version')) return undefined;
   const options = new Map(given);
-  applyUrl(options, given.get('-u') ?? '');
   const hasPassword = [...given.keys()].some((name) => /^(?:-a|--pass)/.test(name));
   if (hasPassword || /CLI_AUTH[= ]/.test(line)) options.set('--askpass', '');
   const wrapper = container?.wrapper ?? [];
@@ -129,30 +128,17 @@ function findContainer(
 }
 
 function splitWords(text: string): string[] {
-  const readable = stripUrlPassword(text)
+  const readable = expandUrl(text)
     // Keep the backslashes in Windows paths, and read past placeholders such as <password>.
     .replaceAll(/(?<=[ =])(?:[A-Z]:|\.{1,2}|~)\\[^\s']*/gi, "'$&'")
     .replaceAll(/<[\w -]+>/g, '?');
   return shellWords(readable).words;
 }
 
-/** Runs before the line is split, because an unescaped password can contain anything. */
-function stripUrlPassword(text: string): string {
-  return text.replace(/:\/\/(?:([\w.-]*):)?(?:\S*|[^'"\s]*(?: [^'"\s-][^'"\s]*)+(?=@\S*['"]))@/, '://$1:@');
-}
-
-function applyUrl(options: Options, url: string): void {
-  const [, secure, user, host, port, database, query = ''] = REDIS_URL.exec(url) ?? [];
-  if (host) options.set('-h', stripBrackets(host));
-  if (port) options.set('-p', port);
-  if (database) options.set('-n', database);
-  if (secure) options.set('--tls', '');
-  if (user) options.set('--user', user);
-  if (user !== undefined || query.includes('password=')) options.set('--askpass', '');
-}
-
 function applyPrompt(options: Options, [, host = '', port = '', socket = '', database = '0']: RegExpExecArray): void {
-  options.set('-h', stripBrackets(host)).set('-p', port).set('-s', socket).set('-n', database);
+  options
+    .set('-h', host.replace(/^\[(.*)\]$/, '$1'))
+    .set('-p', port)
+    .set('-s', socket)
+    .set('-n', database);
 }
-
-const stripBrackets = (host: string): string => host.replace(/^\[(.*)\]$/, '$1');

@@ -2,7 +2,7 @@ import { isRedisCommand } from '#engine/redis/index.ts';
 
 const SENSITIVE_COMMAND = /^(?:auth|hello|acl|migrate|sentinel)$/i;
 const SENSITIVE_TEXT =
-  /\b(?:auth2?|setuser|bearer)\b|_auth\b|\bhello\W+\d|pass(?:w|\b)|masterauth|secret|token|api.?key|:\/\/\S*@|(?:^|\s)-a\s/i;
+  /\b(?:auth2?|setuser|bearer)\b|_auth\b|\bhello\W+\d|pass(?:w|\b)|masterauth|secret|token|api.?key|:\/\/.*@|(?:^|\s)-a\s/i;
 
 /** Whether a command or its reply may hold a credential. */
 export function isSensitive(words: readonly string[]): boolean {

@@ -1,0 +1,59 @@
+import { isRedisCommand } from '#engine/redis/index.ts';
+import { quoteWord } from '../shell-command.ts';
+
+/** Stands for a percent-encoded password, which redis-cli’s prompt would not decode. */
+export const ENCODED_PASSWORD = '-a encoded';
+/** An option that is never kept, which makes the form say that something was left out. */
+const LEFT_OUT = '-u ?';
+
+const URL_OPTION = /(?<=\s)-u\s+(["']?)(?:redis|valkey)(s?):\/\/(.*)/i;
+const ADDRESS = /^(?:\[([^\]]*)\]|([^:/?#]*))(?::(\d*))?(?:\/([^?#]*))?(?:\?([^#]*))?(?:#.*)?$/;
+/** A query from the first option whose value may contain `@`. */
+const QUERY_WITH_LOGIN = /\?(?:[^@]*&)?\w*(?:password|name)=.*/i;
+
+const isArgument = (word: string): boolean => /^(?:--?\w[\w-]*|[|<>&#]+)$/.test(word) || isRedisCommand([word]);
+
+/**
+ * Replaces `-u URL` with the options that reach the same server, database and user as ioredis, without the password.
+ * Call it before splitting the line, because an unescaped password can contain anything.
+ */
+export function expandUrl(line: string): string {
+  return line.replace(URL_OPTION, (_, quote: string, secure: string, tail: string) => {
+    const words = tail.split(' ');
+    const next = words.findIndex((word, at) => at > 0 && isArgument(word));
+    // The URL continues past a space while it is quoted, or while its host or query is still to come.
+    const closing = quote ? words.findIndex((word) => word.replace(/[`);]+$/, '').endsWith(quote)) : 0;
+    const last = words.findLastIndex((word, at) => (next < 0 || at < next) && /[@&]/.test(word));
+    const url = words.splice(0, Math.max(closing, last, 0) + 1).join(' ');
+    return [...toOptions(url.replace(/["'`);]+$/, '')), secure && '--tls', ...words].filter(Boolean).join(' ');
+  });
+}
+
+/** @param url without its scheme */
+function toOptions(url: string): (string | false)[] {
+  const at = url.replace(QUERY_WITH_LOGIN, '').lastIndexOf('@');
+  const login = url.slice(0, Math.max(at, 0));
+  // If a host can end at a `?` or `#` in the login, ioredis takes that one, but it may be part of a password.
+  const isAmbiguous = /^(?:[^?#]*@)?[^:/?#]+(?::\d*)?(?:\/[^?#]*)?[?#]/.test(login);
+  const address = ADDRESS.exec(url.slice(at + 1));
+  if (!address || (isAmbiguous && /\?.*=/.test(login))) return [LEFT_OUT];
+  const [, ipv6, host, port, database, search = ''] = address;
+  const query = Object.fromEntries(new URLSearchParams(search));
+  // redis-cli reads a login without a colon as a password, and ioredis as a user, so it is neither shown nor ignored.
+  const [, name = '', secret = ''] = /^(?:([^:]*):)?(.*)/.exec(login)!;
+  const user = name || secret ? name.replace(/%[0-7][\da-f]/gi, decodeURIComponent) : query.username;
+  const password = name || secret ? secret : /(?:^|&)password=([^&]+)/.exec(search)?.[1];
+  const option = (flag: string, value = ''): string | false => value !== '' && `${flag} ${quoteWord(value)}`;
+  const number = (text = ''): string => text && String(Number.parseInt(text, 10));
+  return [
+    ...(query.path
+      ? [option('-s', query.path)]
+      : [option('-h', ipv6 || host || query.host), option('-p', number(port || query.port))]),
+    option('-n', number(database || query.db)),
+    option('--user', user),
+    !!query.tls && '--tls',
+    // redis-cli ignores `--user` without a password.
+    !!(user || password) && (/%[\da-f]{2}/i.test(password ?? '') ? ENCODED_PASSWORD : '--askpass'),
+    (isAmbiguous || /^[^:]+$/.test(login) || !!query.sentinels || !!query.keyPrefix) && LEFT_OUT,
+  ];
+}
