@@ -7,6 +7,8 @@ import { findRedisCli, RealRedis } from '#tests/helpers/real-redis.ts';
 import { parseConnection } from '../parse/connection.ts';
 import { parseInput } from '../parse/input.ts';
 import { shellLine } from '../shell-command.ts';
+import { diagnoseText } from '../testing/diagnose-text.ts';
+import { shareText } from '../testing/share-text.ts';
 import {
   buildSnapshotCommand,
   buildSnapshotFileCommand,
@@ -121,4 +123,56 @@ test('`--eval` needs write permission for the meta key, and the inline command d
   expect(withEval()).toContain('NOPERM');
   await real.call('ACL', 'SETUSER', 'reader', '%RW~bull:mail:meta');
   expect(countWaiting(withEval())).toBe(1);
+});
+
+/** Takes a snapshot of database 2, where the queue has three jobs instead of one, and includes what went to stderr. */
+function snapshotDatabase2(options: string) {
+  run(
+    `redis-cli -s ${real.socketPath} -n 2 DEL bull:mail:wait; redis-cli -s ${real.socketPath} -n 2 LPUSH bull:mail:wait 1 2 3`,
+  );
+  const line = buildSnapshotCommand(targetOf(`-s ${real.socketPath} -n 2 ${options}`), isRedis6() ? 'EVAL' : 'EVAL_RO');
+  return { line, output: run(`${line} 2>&1`, 'pw\n') };
+}
+
+test('the documented ACL rules can read another database', async ({ skip }) => {
+  skip(isRedis6(), 'Read-only key permissions need Redis 7.');
+  const [, rules] = /ACL rules `([^`]+)`/.exec(readFileSync('docs/using/snapshot.md', 'utf8'));
+  await real.call('ACL', 'SETUSER', 'documented', 'on', '>pw', ...rules.split(' '));
+  expect(countWaiting(snapshotDatabase2('--user documented --askpass').output)).toBe(3);
+});
+
+test('says first that a snapshot came from database 0 when SELECT was refused', async ({ skip }) => {
+  skip(isRedis6(), 'Read-only key permissions need Redis 7.');
+  await real.call(...'ACL SETUSER no-select on >pw %R~* +@read +@scripting +time +info'.split(' '));
+  const { line, output } = snapshotDatabase2('--user no-select --askpass');
+  expect(countWaiting(output)).toBe(1);
+  const [error, snapshot] = output.trim().split('\n').slice(-2);
+  const missingQueue = run(buildSnapshotCommand({ ...targetOf(`-s ${real.socketPath}`), name: 'missing' }));
+  for (const paste of [
+    output,
+    `$ ${line}\n${output}`,
+    `$ ${line}\nPlease input password: **\n${error}\n${snapshot}\n$ `,
+    `${snapshot}\r\n${error}\r\n`,
+    `Defaulted container "redis" out of: redis, metrics\n${error}\n${missingQueue}`,
+    `SELECT 99 failed: ERR DB index is out of range\n${missingQueue}`,
+    `$ redis-cli -n 2 ZRANGE bull:mail:delayed 0 -1\n${error}\n(empty array)`,
+    await shareText(`${error}\n${missingQueue}`, 'paste', true),
+  ])
+    expect(diagnoseText(paste).headline).toBe(
+      'The snapshot or reply came from database 0, not the one that you chose.',
+    );
+});
+
+test.for(['--askpass', '--user nobody --askpass'])(
+  'says that %s read database 0 when AUTH was refused',
+  (options, { skip }) => {
+    skip(isRedis6(), 'Only checked with redis-cli 7.');
+    const { output } = snapshotDatabase2(options);
+    expect(countWaiting(output)).toBe(1);
+    expect(JSON.stringify(diagnoseText(output).subjects)).toContain('any output came from database 0');
+  },
+);
+
+test('does not mistake an SQL health check for redis-cli', () => {
+  expect(diagnoseText('SELECT 1 failed: error: connection terminated').headline).not.toContain('database 0');
 });

@@ -1,6 +1,8 @@
 import type { KnownMessage } from '../known-message.ts';
 import { LESSONS } from '../../lessons.ts';
 
+const CARRIES_ON = 'After `AUTH failed`, `redis-cli` ignores `-n`, so any output came from database 0.';
+
 export const AUTHENTICATION = {
   'wrong-password': {
     patterns: [
@@ -11,7 +13,7 @@ export const AUTHENTICATION = {
     ],
     severity: 'problem',
     title: 'Redis rejected the username or password.',
-    cause: 'The credentials are wrong or have expired, or the user is disabled.',
+    cause: `The credentials are wrong or have expired, or the user is disabled. ${CARRIES_ON}`,
     fix: 'Check both values, and percent-encode special characters if they are in a URL. For `redis-cli`, use `--user` and `--askpass`.',
     lesson: LESSONS.connectionErrors,
   },
@@ -31,7 +33,7 @@ export const AUTHENTICATION = {
     ],
     severity: 'warning',
     title: 'The client sent a password that Redis doesn’t need.',
-    cause: 'This server’s default user has no password, so it may not be the server that you meant to use.',
+    cause: `This server’s default user has no password, so it may not be the server that you meant to use. ${CARRIES_ON}`,
     fix: 'Check the host, port and username. If they are right, set a password on the server or remove it from the client.',
     lesson: LESSONS.connectionErrors,
   },

@@ -2,6 +2,14 @@ import type { KnownMessage } from '../known-message.ts';
 import { LESSONS } from '../../lessons.ts';
 
 export const CLI = {
+  'select-failed': {
+    patterns: ['SELECT # failed: NOPERM', 'SELECT # failed: ERR'],
+    severity: 'problem',
+    title: 'The snapshot or reply came from database 0, not the one that you chose.',
+    cause: '`redis-cli` carries on after Redis refuses `SELECT`, so any other finding may be about the wrong queue.',
+    fix: 'After `NOPERM`, grant the user `+select` and run the command again. After `ERR`, check the number: Redis Cluster and many hosted services only have database 0.',
+    lesson: LESSONS.connectionErrors,
+  },
   'cli-not-found': {
     patterns: [
       'redis-cli: command not found',

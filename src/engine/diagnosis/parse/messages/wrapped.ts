@@ -18,7 +18,7 @@ const MAX_MESSAGE_SPAN = 5;
 const MAX_JSON_SPAN = 50;
 
 /** A blank line, an object, an element of a reply, a prompt or another error. */
-const NEW_RECORD = /^\s*(?:$|\{|\d+\) |\S*[>$] |\(error\)|\w*Error: )/;
+const NEW_RECORD = /^\s*(?:$|\{|\d+\) |\S*[>$] |\(error\)|\w*Error: |SELECT \d+ failed)/;
 const TIMESTAMP = /^\[?\d{4}-\d\d-\d\d/;
 const PORT = /:\d{4,5}\b/;
 
