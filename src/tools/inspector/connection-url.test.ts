@@ -24,6 +24,7 @@ test.each([
   ['redis://127.0.0.1:6379/0#main', ''],
   ['redis://app:12 open/se@same@host/2', '-h host -n 2 --user app --askpass'],
   [`'redis://:12' 34@host'`, '-h host --askpass'],
+  ['redis://app:12 get set go@host', '-h host --user app --askpass'],
   ['redis://app:12/34@host', '-h host --user app --askpass'],
   [`REDIS_URL="redis://:it's "open@host"`, '-h host --askpass'],
   ['redis://host:6380 --user me@example.test -a p@ss', '-h host -p 6380 --user me@example.test --askpass'],
@@ -57,6 +58,10 @@ test.each([
   ['redis://me%40example.test:100%@host?connectionName=a%20b', false],
 ])('asks for the decoded password only if it is percent-encoded in %s', (text, isEncoded) => {
   expect(read(text).note.includes('type it decoded')).toBe(isEncoded);
+});
+
+test('leaves out a URL that is too long to read', () => {
+  expect(read(`redis://app:${'zq'.repeat(50_000)}@host`)).toMatchObject({ options: '', isUnderstood: false });
 });
 
 test('does not take a key that contains @ for the rest of a pasted URL', () => {

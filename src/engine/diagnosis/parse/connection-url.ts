@@ -6,20 +6,23 @@ export const ENCODED_PASSWORD = '-a encoded';
 /** An option that is never kept, which makes the form say that something was left out. */
 const LEFT_OUT = '-u ?';
 
-const URL_OPTION = /(?<=\s)-u\s+(["']?)(?:redis|valkey)(s?):\/\/(.*)/i;
+/** The length is limited because some of the patterns below take quadratic time. */
+const URL_OPTION = /(?<=\s)-u\s+(["']?)(?:redis|valkey)(s?):\/\/(.{0,4000})/i;
 const ADDRESS = /^(?:\[([^\]]*)\]|([^:/?#]*))(?::(\d*))?(?:\/([^?#]*))?(?:\?([^#]*))?(?:#.*)?$/;
+const OPTION_OR_OPERATOR = /^(?:--?\w[\w-]*|[|<>&#]+)$/;
 /** A query from the first option whose value may contain `@`. */
 const QUERY_WITH_LOGIN = /\?(?:[^@]*&)?\w*(?:password|name)=.*/i;
-
-const isArgument = (word: string): boolean => /^(?:--?\w[\w-]*|[|<>&#]+)$/.test(word) || isRedisCommand([word]);
 
 /**
  * Replaces `-u URL` with the options that reach the same server, database and user as ioredis, without the password.
  * Call it before splitting the line, because an unescaped password can contain anything.
+ * @param mayHaveCommand whether a word such as `get` starts a command, instead of continuing a password
  */
-export function expandUrl(line: string): string {
+export function expandUrl(line: string, mayHaveCommand = true): string {
+  const isArgument = (word: string): boolean =>
+    OPTION_OR_OPERATOR.test(word) || (mayHaveCommand && isRedisCommand([word]));
   return line.replace(URL_OPTION, (_, quote: string, secure: string, tail: string) => {
-    const words = tail.split(' ');
+    const words = tail.split(/\s/);
     const next = words.findIndex((word, at) => at > 0 && isArgument(word));
     // The URL continues past a space while it is quoted, or while its host or query is still to come.
     const closing = quote ? words.findIndex((word) => word.replace(/[`);]+$/, '').endsWith(quote)) : 0;
@@ -29,7 +32,7 @@ export function expandUrl(line: string): string {
   });
 }
 
-/** @param url without its scheme */
+/** Returns the options for a URL without its scheme, and `false` for each one that it doesn’t need. */
 function toOptions(url: string): (string | false)[] {
   const at = url.replace(QUERY_WITH_LOGIN, '').lastIndexOf('@');
   const login = url.slice(0, Math.max(at, 0));

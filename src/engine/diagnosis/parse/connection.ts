@@ -57,7 +57,7 @@ export function parseConnection(text: string): readonly string[] {
 export function toCommandLine(text: string): string {
   const typed = text.trim().replace(/^\w+=(?=["']?(?:redis|valkey)s?:\/\/)/i, '');
   if (typed.startsWith('-')) return `redis-cli ${typed}`;
-  if (/^["']?\w+:\/\//.test(typed)) return `redis-cli -u ${typed}`;
+  if (/^["']?\w+:\/\//.test(typed)) return expandUrl(`redis-cli -u ${typed}`, false);
   if (/^[\w.-]+:\d+$/.test(typed)) return `${typed}>`;
   return REMOTE.test(typed) && !CLI.test(typed)
     ? `${typed.replace(/ (?:\/bin\/)?(?:ba|a|z)?sh$/, '')} redis-cli`
