@@ -115,6 +115,14 @@ test('dotenv works without a .env tab, and reads one if there is', async () => {
   });
 });
 
+test('reads settings from tabs with other usual names, without running them', async () => {
+  const main = `import { config } from 'dotenv'; const processEnv = {};
+    config({ path: ['.env.development.local', 'config.env'], processEnv });
+    console.log(processEnv.QUEUE, processEnv.URL, process.env.QUEUE);`;
+  const tabs = { '.env.development.local': 'QUEUE=a b', 'config.env': '# Settings\nURL=redis://cache', 'env.js': main };
+  expect(await runTabs(tabs)).toMatchObject({ errors: [], printed: ['a b redis://cache undefined'] });
+});
+
 test.each([
   [`const Bull = require('bull');`, 'Bull'],
   [`import { createClient } from 'redis'; createClient();`, 'the redis package'],

@@ -5,10 +5,12 @@ type Variables = Record<string, string | undefined>;
 
 interface ConfigOptions {
   readonly path?: string | readonly string[];
-  readonly override?: boolean;
+  readonly override?: boolean | string;
+  readonly processEnv?: Variables;
+  readonly encoding?: string;
 }
 
-export interface Dotenv {
+export interface Dotenv extends Record<'configDotenv' | 'populate' | 'decrypt', () => never> {
   parse(source: unknown): Variables;
   config(options?: ConfigOptions): { parsed: Variables; error?: Error };
 }
@@ -18,8 +20,18 @@ export interface Dotenv {
 const ASSIGNMENT =
   /(?:^|\n)[^\S\n]*(?:export\s+)?([\w.-]+)(?:\s*=|:\s)(\s*(["'`])(?:\\\3|(?!\3)[^])*\3(?=\s*?(?:[#\n]|$))|[^#\n]*)/g;
 
-/** A tab such as `.env` or `.env.local` holds settings, not code. */
-export const isEnvFile = ({ name }: ProgramFile): boolean => /(?:^|\/)\.env(?:\.(?![cm]?[jt]s$)\w+)?$/.test(name);
+/** Settings that choose what dotenv reads, or how it is applied. Older versions decrypt a vault with `DOTENV_KEY`. */
+const UNSUPPORTED_SETTING = /^DOTENV_(?:CONFIG_)?(?:PATH|OVERRIDE|ENCODING|(?:DOTENV_)?KEY)$/;
+
+/** A tab such as `.env`, `.env.test.local` or `config.env` holds settings, unless it has the extension of code. */
+export const isEnvFile = ({ name }: ProgramFile): boolean =>
+  /\.env(?:rc|[._-][^/]*)?$|(?:^|\/)env\.[^/]+$/i.test(name) && !/\.(?:[cm]?[jt]sx?|json)$/i.test(name);
+
+function refuse(feature: string): never {
+  throw new Error(
+    `The lab does not support dotenv's ${feature}. Use parse(), or config() with path, override or processEnv.`,
+  );
+}
 
 function parse(source: unknown): Variables {
   const entries = [...String(source).replaceAll(/\r\n?/g, '\n').matchAll(ASSIGNMENT)].map(([, name, raw = '']) => {
@@ -29,13 +41,21 @@ function parse(source: unknown): Variables {
   return Object.fromEntries(entries);
 }
 
-/** The `dotenv` package, which reads a tab named `.env`. As in Node, a missing file is returned as an error, not thrown. */
+/** The `dotenv` package, which reads tabs. As in Node, a missing file is returned as an error. Unsupported features throw. */
 export function createDotenv(files: readonly ProgramFile[], env: Variables): Dotenv {
   return {
     parse,
-    config({ path: paths = '.env', override = false } = {}) {
+    configDotenv: () => refuse('configDotenv()'),
+    populate: () => refuse('populate()'),
+    decrypt: () => refuse('decrypt()'),
+    config(options) {
+      const setting = Object.keys({ ...env, ...options }).find((name) => UNSUPPORTED_SETTING.test(name));
+      if (setting) refuse(`${setting} setting`);
+      if (!/^utf-?8$/i.test(options?.encoding || 'utf8')) refuse('encoding option, because a tab is already text');
+      const override = !/^(?:false|0|no|off)$/i.test(String(options?.override || false));
+      const target = options?.processEnv ?? env;
       const result: ReturnType<Dotenv['config']> = { parsed: {} };
-      for (const wanted of [paths].flat().map(String)) {
+      for (const wanted of [options?.path || '.env'].flat().map(String)) {
         const file = files.find(({ name }) => path.basename(name) === path.basename(wanted));
         const parsed = parse(file?.source ?? '');
         result.parsed = override ? { ...result.parsed, ...parsed } : { ...parsed, ...result.parsed };
@@ -43,7 +63,8 @@ export function createDotenv(files: readonly ProgramFile[], env: Variables): Dot
         const message = `ENOENT: no such file or directory, open '${path.resolve(wanted)}'`;
         result.error = Object.assign(new Error(message), { code: 'ENOENT' });
       }
-      for (const [name, value] of Object.entries(result.parsed)) if (override || !(name in env)) env[name] = value;
+      for (const [name, value] of Object.entries(result.parsed))
+        if (override || !Object.hasOwn(target, name)) target[name] = value;
       return result;
     },
   };
