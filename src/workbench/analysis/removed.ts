@@ -16,7 +16,7 @@ const removed = (advice: string): Explanation => ({ text: `is not in ${RELEASE},
 const fromBull = (advice: string): Explanation => ({ text: `is an option of Bull, and BullMQ ignores it. ${advice}` });
 const fromPro = { text: 'is an option of BullMQ Pro, and the open-source package ignores it.' };
 const otherOptions =
-  "Put the job's other options in `opts`, except `jobId`, `delay` and `deduplication`, which a scheduler doesn't support.";
+  "Give each schedule its own `id`, because a second call with the same one replaces the first. Put the job's other options in `opts`, except `jobId`, `delay` and `deduplication`, which a scheduler doesn't support.";
 
 /** Grouped by an option that identifies the object in which they were written. */
 export const REMOVED_OPTIONS: Readonly<Record<string, Advice>> = {

@@ -62,6 +62,22 @@ test.each([
   expect(await app.finish()).toEqual(withRuns(time));
 });
 
+test.each(['repeat', 'cron'])(
+  'the replacement for %s keeps schedules of one name apart only if each has its own id',
+  async (option) => {
+    const advice = REMOVED_OPTIONS.attempts[option];
+    expect(advice.text).toContain('its own `id`, because a second call with the same one replaces the first');
+    const repeat = { pattern: '*/5 * * * *' };
+    async function scheduleShops(name: string, idOf: (shop: string) => string) {
+      for (const shop of ['north', 'south', 'east'])
+        await followAdvice(advice, { id: idOf(shop), name, data: { shop }, repeat, ...repeat });
+      return (await app.queue.getDelayed()).flatMap((job) => (job.name === name ? job.data.shop : [])).toSorted();
+    }
+    expect(await scheduleShops('stocktake', (shop) => `stocktake-${shop}`)).toEqual(['east', 'north', 'south']);
+    expect(await scheduleShops('audit', () => 'audit')).toEqual(['east']);
+  },
+);
+
 test('the replacement for cron keeps the job’s name, data and attempts', async () => {
   const job = await followAdvice(REMOVED_OPTIONS.attempts.cron, { pattern: '20 * * * *' });
   expect(await app.job(job.id)).toMatchObject(TEMPLATE);
