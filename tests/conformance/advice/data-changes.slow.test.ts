@@ -263,6 +263,17 @@ const SCHEDULERS: readonly Advice[] = [
       await old.removeRepeatableByKey(pending[0].repeatJobKey);
     },
   },
+  {
+    title: 'a repeatable job from BullMQ 5 is removed by its options',
+    says: {
+      'note schedule-wont-go-away': '`removeRepeatable()` can miss a schedule unless you pass the original options',
+    },
+    async follow() {
+      const old = await addRepeatable(Queue5);
+      expect(await old.removeRepeatable(TEMPLATE.name, { pattern: HALF_PAST.pattern })).toBe(false);
+      expect(await old.removeRepeatable(TEMPLATE.name, HALF_PAST)).toBe(true);
+    },
+  },
   ...Object.entries({ 4: Queue4, 5: Queue5 }).flatMap(([version, OldQueue]) =>
     ['before', 'after'].map((when): Advice => ({
       title: `a repeatable job from BullMQ ${version} is migrated ${when} the upgrade`,
@@ -270,7 +281,7 @@ const SCHEDULERS: readonly Advice[] = [
         when === 'before'
           ? {
               'note stop-after-an-upgrade':
-                'waiting-children…no `processedOn`…`limit - job.opts.repeat.count + 1`…`upsertJobScheduler(id, …a new, unique id…`removeRepeatableByKey(key)`…`repeat::`…`queue.remove(job.id)`…look again…until none is left',
+                'Skip to step 4 for an entry that you no longer want, or whose `endDate` has passed…waiting-children…no `processedOn`…`limit - job.opts.repeat.count + 1`…`upsertJobScheduler(id, …a new, unique id…`removeRepeatableByKey(key)`…`repeat::`…`queue.remove(job.id)`…look again…until none is left…upserts, with the same ids…(/field-notes/limit-begins-anew/)',
             }
           : {
               'note stop-after-an-upgrade':
@@ -295,7 +306,7 @@ const SCHEDULERS: readonly Advice[] = [
     title: 'a repeatable job from Bull is moved to a new queue',
     says: {
       'note older-versions':
-        "`getJobs(['delayed', 'waiting'])`…no `processedOn`…`upsertJobScheduler()`…without `count`, `key` and `jobId`…`removeRepeatable(job.name, job.opts.repeat)`",
+        "must be running, not paused…`getJobs(['delayed', 'waiting'])`…no `processedOn`…unless you no longer want that schedule or its `endDate` has passed…`upsertJobScheduler()`…without `count`, `key` and `jobId`…`removeRepeatable(job.name, job.opts.repeat)`…upserts, with the same ids…(/field-notes/limit-begins-anew/)…no waiting, paused, delayed or active jobs",
     },
     async follow() {
       const bull = closeAfterTest(new Bull('old-mail', { redis: app.options.connection }));
@@ -609,6 +620,16 @@ const ORDER_AND_LIMITS: readonly Advice[] = [
       expect(await app.run()).toEqual(['urgent', 'pack', 'pay', 'order', 'welcome']);
     },
     outcome: PAID_LAST,
+  },
+  {
+    title: 'a changed priority is read back',
+    says: { 'note to-the-back-of-its-tier': 'read `job.priority`, because `job.opts.priority` keeps its first value' },
+    async follow() {
+      await app.add('second', { priority: 30 });
+      await (await app.job('second')).changePriority({ priority: 10 });
+      expect(await app.job('second')).toMatchObject({ priority: 10, opts: { priority: 30 } });
+    },
+    outcome: alsoRuns('second'),
   },
   {
     title: 'a queue that BullMQ 5 and 6 share is resumed from version 6',

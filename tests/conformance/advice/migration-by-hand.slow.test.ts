@@ -7,7 +7,7 @@ import * as six from 'bullmq';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { HOUR, MINUTE } from '#lib/time.ts';
 import { RealRedis } from '../../helpers/real-redis.ts';
-import { migrateFromBull, migrateFromBullMQ, type Reader } from './migration-steps.ts';
+import { deployUpsert, isBullFinished, migrateFromBull, migrateFromBullMQ, type Reader } from './migration-steps.ts';
 import { at, closeAfterTest, takeJob } from './mixed-queue.ts';
 
 const TICK = 10 * MINUTE;
@@ -29,6 +29,16 @@ const SCHEDULES = Object.entries({
 }).map(([title, schedule]) => ({ title, name: 'digest', data: { list: 7 }, repeat: CRON, total: 6, ...schedule }));
 const [PLAIN] = SCHEDULES;
 const USED_UP = { ...PLAIN, repeat: { ...CRON, limit: 1 }, total: 1 };
+const ENDED = { ...PLAIN, repeat: { every: HOUR, endDate: at('01:05') } };
+/** The options that an earlier deploy gave the same job. It would run at 02:30. */
+const STALE = { cron: '30 2 * * *', tz: 'UTC' };
+const isWanted = ({ cron, pattern }) => (cron ?? pattern) !== STALE.cron;
+/** The last deploy comes at 02:30, after two runs. */
+const DEPLOYS = [
+  ['a cron pattern', CRON, HOURS],
+  ['an interval', { every: HOUR }, HOURS],
+  ['a limit of 3, which restarts', { ...CRON, limit: 3 }, HOURS.slice(0, 5)],
+];
 /** A second schedule, which is given the same name as the first. */
 const NAMESAKE = { jobId: 'other', data: { list: 8 }, repeat: { cron: '50 5 * * *', tz: 'UTC' } };
 
@@ -138,8 +148,8 @@ describe.each([
   ['5.81.6', '6', five, six],
 ])('a schedule from BullMQ %s, migrated on %s,', (_, __, from, to) => {
   /** Fills a queue with the old version and deploys the new one. `migrate` then moves both schedules. */
-  async function deploy(schedule) {
-    const jobs = await fill(openBullMQ(from), schedule);
+  async function deploy(schedule, old = openBullMQ(from)) {
+    const jobs = await fill(old, schedule);
     workers.pop();
     const queue = openBullMQ(to);
     function remainder() {
@@ -196,6 +206,32 @@ describe.each([
     expect(await finish(PLAIN)).toEqual(HOURS.with(1, '02:20'));
   });
 
+  test('is removed without a replacement if an earlier deploy left it behind', async () => {
+    const old = openBullMQ(from);
+    const { repeatJobKey: key } = await old.add(PLAIN.name, PLAIN.data, { ...OPTIONS, repeat: { ...STALE } });
+    const { queue, migrate } = await deploy(PLAIN, old);
+    await migrateFromBullMQ(queue, { key, id: 'stale', oldCode: { ...PLAIN, repeat: STALE } }, { isWanted });
+    await migrate({ wait: tick, isWanted });
+    expect(await finish(PLAIN)).toEqual(HOURS);
+    expect(await server.call('ZCARD', 'bull:mail:repeat')).toBe(2);
+  });
+
+  test('is removed without a replacement after its end date', async () => {
+    const { queue, migrate } = await deploy(ENDED);
+    await expect(queue.upsertJobScheduler('ended', ENDED.repeat)).rejects.toThrow('End date must be greater');
+    await migrate({ wait: tick });
+    expect(await finish(ENDED)).toEqual(['01:00']);
+    expect(await server.call('ZCARD', 'bull:mail:repeat')).toBe(1);
+  });
+
+  test.each(DEPLOYS)('stays in step when the last deploy upserts %s', async (___, repeat, times) => {
+    const { queue, migrate } = await deploy({ ...PLAIN, repeat });
+    await migrate({ wait: tick });
+    await runUntil('02:30');
+    await deployUpsert(queue, 'migrated-0', { name: PLAIN.name, data: PLAIN.data, opts: OPTIONS, repeat });
+    expect(await finish(PLAIN)).toEqual(times);
+  });
+
   test('is still listed after reaching its limit, and is removed without running again', async () => {
     const { queue, migrate } = await deploy(USED_UP);
     expect(await server.call('ZCARD', 'bull:mail:repeat')).toBe(2);
@@ -218,7 +254,7 @@ test('on 5.81.6, a retry revives a BullMQ 4 schedule whose entry and pending job
 });
 
 describe('a schedule from Bull', () => {
-  const DRAINED = { waiting: 0, delayed: 0, active: 0, failed: 0 };
+  const DRAINED = { waiting: 0, paused: 0, delayed: 0, active: 0, failed: 0 };
   let bull: Bull.Queue, queue: six.Queue;
   beforeEach(() => {
     [bull, queue] = [openBull(), openBullMQ(six, 'mail-v2')];
@@ -247,6 +283,52 @@ describe('a schedule from Bull', () => {
       expect(await finish(schedule)).toEqual(expectedRuns(schedule).with(1, '02:20'));
       expect(await bull.getJobCounts()).toMatchObject(DRAINED);
     });
+  });
+
+  test('is hidden while its queue is paused, and keeps every run once Bull has resumed it', async () => {
+    await fill(bull, PLAIN);
+    await bull.pause();
+    await runUntil('02:10');
+    expect(await bull.getJobs(['delayed', 'waiting'])).not.toContainEqual(
+      expect.objectContaining({ data: PLAIN.data }),
+    );
+    await expect(migrateFromBull(bull, queue)).rejects.toThrow('a queue that is running');
+    await bull.resume();
+    await migrateFromBull(bull, queue, { wait: tick });
+    expect(await finish(PLAIN)).toEqual(HOURS.with(1, '02:20'));
+    expect(await isBullFinished(bull)).toBe(true);
+  });
+
+  test('keeps Bull’s worker running while its only job is paused', async () => {
+    await bull.add('digest', PLAIN.data, { repeat: CRON });
+    await bull.pause();
+    await runUntil('01:10');
+    expect(await bull.getJobCounts()).toMatchObject({ ...DRAINED, paused: 1 });
+    expect(await isBullFinished(bull)).toBe(false);
+  });
+
+  test('is removed without a replacement if an earlier deploy left it behind', async () => {
+    await bull.add(PLAIN.name, PLAIN.data, { ...OPTIONS, repeat: { ...STALE } });
+    await fill(bull, PLAIN);
+    await migrateFromBull(bull, queue, { isWanted });
+    expect(await finish(PLAIN)).toEqual(HOURS);
+    expect([await bull.getRepeatableCount(), await queue.getJobSchedulersCount()]).toEqual([0, 2]);
+  });
+
+  test('is removed without a replacement after its end date', async () => {
+    await fill(bull, ENDED);
+    expect(await bull.getDelayedCount()).toBe(3);
+    await migrateFromBull(bull, queue);
+    expect(await finish(ENDED)).toEqual(['01:00']);
+    expect(await isBullFinished(bull)).toBe(true);
+  });
+
+  test.each(DEPLOYS)('stays in step when the last deploy upserts %s', async (_, repeat, times) => {
+    await fill(bull, { ...PLAIN, repeat });
+    await migrateFromBull(bull, queue);
+    await runUntil('02:30');
+    await deployUpsert(queue, 'migrated-1', { name: PLAIN.name, data: PLAIN.data, opts: OPTIONS, repeat });
+    expect(await finish(PLAIN)).toEqual(times);
   });
 
   test('is not recreated after reaching its limit', async () => {

@@ -10,6 +10,8 @@ export interface Reader {
   readonly pause?: (step: number) => Promise<unknown>;
   /** Called when the note says to let a job run or finish. */
   readonly wait?: () => Promise<unknown>;
+  /** Whether the reader still wants a schedule. Defaults to wanting all of them. */
+  readonly isWanted?: (repeat: OldRepeat) => boolean;
 }
 
 type OldRepeat = RepeatOptions & { readonly cron?: string };
@@ -32,6 +34,9 @@ const omit = (object: object, keys: string[]): object =>
 const dueTime = (job: Job): number => job.timestamp + job.delay;
 const refuseToWait = () => Promise.reject(new Error('The steps say to wait for a worker'));
 
+const isRecreated = (repeat: OldRepeat, { isWanted = () => true }: Reader): boolean =>
+  isWanted(repeat) && !(repeat.endDate && new Date(repeat.endDate).getTime() < Date.now());
+
 function writeSchedule({ cron, utc, ...repeat }: OldRepeat, job: Job | undefined): RepeatOptions {
   const schedule: RepeatOptions = omit(repeat, ['immediately']);
   if (cron) schedule.pattern = cron;
@@ -41,29 +46,41 @@ function writeSchedule({ cron, utc, ...repeat }: OldRepeat, job: Job | undefined
   return schedule;
 }
 
-/** Replaces the entry `key` with the scheduler `id`, by the route for the queue's version, which is 5 or 6. */
-export async function migrateFromBullMQ(
-  queue: Queue5,
-  { key, id, oldCode }: { key: string; id: string; oldCode: OldCode },
-  reader: Reader = {},
-): Promise<void> {
+interface Entry {
+  readonly key: string;
+  /** The id of its replacement. */
+  readonly id: string;
+  readonly oldCode: OldCode;
+}
+
+const isOnVersion6 = (queue: Queue5): boolean => queue.removeRepeatableByKey === undefined;
+
+/** Steps 1 to 3 for BullMQ. */
+async function createScheduler(queue: Queue5, entry: Entry, reader: Reader): Promise<void> {
+  const { key, id, oldCode } = entry;
   const { pause, wait = refuseToWait } = reader;
-  const isUpgraded = queue.removeRepeatableByKey === undefined;
   const job = (await queue.getJobs(UNFINISHED)).find((other) => other.repeatJobKey === key && !other.processedOn);
   await pause?.(1);
   const schedule = { ...writeSchedule(oldCode.repeat, job), ...(!job && oldCode.remainder!()) };
   await pause?.(2);
   if (job && dueTime(job) <= Date.now()) {
     await wait();
-    return migrateFromBullMQ(queue, { key, id, oldCode }, reader);
+    return createScheduler(queue, entry, reader);
   }
 
   const { name, data, opts } = job ?? (oldCode as Required<OldCode>);
-  const template = { name, data: isUpgraded ? oldCode.data : data, opts: omit(opts, RUN_OPTIONS) };
+  const template = { name, data: isOnVersion6(queue) ? oldCode.data : data, opts: omit(opts, RUN_OPTIONS) };
   if (schedule.limit !== 0) await queue.upsertJobScheduler(id, schedule, template);
   await pause?.(3);
+}
 
-  await (isUpgraded ? queue.removeJobScheduler(key) : queue.removeRepeatableByKey(key));
+/** Replaces or removes an entry, by the route for the queue's version, which is 5 or 6. */
+export async function migrateFromBullMQ(queue: Queue5, entry: Entry, reader: Reader = {}): Promise<void> {
+  const { key, oldCode } = entry;
+  const { pause, wait = refuseToWait } = reader;
+  if (isRecreated(oldCode.repeat, reader)) await createScheduler(queue, entry, reader);
+
+  await (isOnVersion6(queue) ? queue.removeJobScheduler(key) : queue.removeRepeatableByKey(key));
   await pause?.(4);
   const isOld = (other: Job): boolean => other.repeatJobKey === key || other.id!.startsWith('repeat::');
   while ((await queue.getJobs(UNFINISHED)).some(isOld)) {
@@ -74,11 +91,9 @@ export async function migrateFromBullMQ(
 }
 
 /** Moves every schedule from Bull's queue to BullMQ's, starting with the one that is due first. */
-export async function migrateFromBull(
-  bull: Bull.Queue,
-  queue: Queue,
-  { pause, wait = refuseToWait }: Reader = {},
-): Promise<void> {
+export async function migrateFromBull(bull: Bull.Queue, queue: Queue, reader: Reader = {}): Promise<void> {
+  const { pause, wait = refuseToWait } = reader;
+  if (await bull.isPaused()) throw new Error('The steps need a queue that is running');
   for (let id = 1; ; id++) {
     // Bull's jobs have every field that the steps read, but its types omit `delay`.
     const jobs = (await bull.getJobs(['delayed', 'waiting'])) as unknown as Job[];
@@ -94,8 +109,20 @@ export async function migrateFromBull(
     }
     const { name, data, opts } = job;
     const schedule = writeSchedule(omit(opts.repeat!, ['count', 'key', 'jobId']), job);
-    await queue.upsertJobScheduler(`migrated-${id}`, schedule, { name, data, opts: omit(opts, RUN_OPTIONS) });
+    if (isRecreated(opts.repeat!, reader))
+      await queue.upsertJobScheduler(`migrated-${id}`, schedule, { name, data, opts: omit(opts, RUN_OPTIONS) });
     await pause?.(2);
     await bull.removeRepeatable(name, opts.repeat as Bull.CronRepeatOptions);
   }
+}
+
+/** The last check before Bull's worker is stopped. */
+export async function isBullFinished(bull: Bull.Queue): Promise<boolean> {
+  const jobs = await bull.getJobs(['waiting', 'paused', 'delayed', 'active']);
+  return jobs.length === 0;
+}
+
+/** The last step of both notes: new code starts, and upserts a schedule as it is written there. */
+export async function deployUpsert(queue: Queue, id: string, { repeat, ...template }: OldCode): Promise<void> {
+  await queue.upsertJobScheduler(id, writeSchedule(repeat, undefined), template);
 }
