@@ -32,6 +32,10 @@ export function expandUrl(line: string, mayHaveCommand = true): string {
   });
 }
 
+const option = (flag: string, value = ''): string | false => value !== '' && `${flag} ${quoteWord(value)}`;
+/** Reads a number as ioredis does, so `03/` is 3. `NaN` is left for the caller to reject. */
+const number = (text = ''): string => text && String(Number.parseInt(text, 10));
+
 /** Returns the options for a URL without its scheme, and `false` for each one that it doesn’t need. */
 function toOptions(url: string): (string | false)[] {
   const at = url.replace(QUERY_WITH_LOGIN, '').lastIndexOf('@');
@@ -46,8 +50,6 @@ function toOptions(url: string): (string | false)[] {
   const [, name = '', secret = ''] = /^(?:([^:]*):)?(.*)/.exec(login)!;
   const user = name || secret ? name.replace(/%[0-7][\da-f]/gi, decodeURIComponent) : query.username;
   const password = name || secret ? secret : /(?:^|&)password=([^&]+)/.exec(search)?.[1];
-  const option = (flag: string, value = ''): string | false => value !== '' && `${flag} ${quoteWord(value)}`;
-  const number = (text = ''): string => text && String(Number.parseInt(text, 10));
   return [
     ...(query.path
       ? [option('-s', query.path)]
