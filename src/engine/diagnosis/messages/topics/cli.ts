@@ -7,7 +7,7 @@ export const CLI = {
     severity: 'problem',
     title: 'The snapshot or reply came from database 0, not the one that you chose.',
     cause: '`redis-cli` carries on after Redis refuses `SELECT`, so any other finding may be about the wrong queue.',
-    fix: 'After `NOPERM`, grant the user `+select` and run the command again. After `ERR`, check the number: Redis Cluster and many hosted services only have database 0.',
+    fix: 'If the user lacks permission, grant it `+select` and run the command again. Otherwise, check the database number, because Redis Cluster and many hosted services only have database 0.',
     lesson: LESSONS.connectionErrors,
   },
   'cli-not-found': {
