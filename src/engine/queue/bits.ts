@@ -27,9 +27,14 @@ export function unpackBits(score: bigint, fields: readonly BitField[]): readonly
   });
 }
 
+/** The number of binary digits in a non-negative integer, which is 1 for zero. */
+export function bitLength(value: bigint): number {
+  return value.toString(2).length;
+}
+
 /** How many of a whole number's lowest bits a double of its size has no place for. */
 export function lostBits(value: bigint): number {
-  return Math.max(value.toString(2).length - EXACT_BITS, 0);
+  return Math.max(bitLength(value) - EXACT_BITS, 0);
 }
 
 /** A whole number as Lua and C write it in hex. */

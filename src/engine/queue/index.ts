@@ -1,6 +1,6 @@
 /** BullMQ's keys, scores and scripts, and the steps that figures take with them. */
 export { backoffDelay, type Backoff } from './backoff.ts';
-export { hex, lostBits, unpackBits, type BitField } from './bits.ts';
+export { bitLength, hex, lostBits, unpackBits, type BitField } from './bits.ts';
 export { fitsPriority, hasQueuePrefix, meaningInQueue, meaningOf, scoreMeaning, timeUnitOf } from './infer-meaning.ts';
 export type { RepeatOptions } from './job-scheduler.ts';
 export { jobKey, MAIL, queueKeys, type QueuePart } from './keys.ts';
@@ -23,6 +23,7 @@ export {
   fireTime,
   MAX_PRIORITY,
   millisecondBand,
+  exactPrioritizedScore,
   prioritizedScore,
   SCORES_PER_MS,
   SCORES_PER_TIER,

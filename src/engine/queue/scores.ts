@@ -54,6 +54,11 @@ export function prioritizedScore(tier: number, arrival: number): number {
   return tier * SCORES_PER_TIER + (arrival % SCORES_PER_TIER);
 }
 
+/** Like {@link prioritizedScore}, before it is rounded to a double. */
+export function exactPrioritizedScore(tier: number, arrival: number): bigint {
+  return BigInt(tier) * BigInt(SCORES_PER_TIER) + BigInt(arrival % SCORES_PER_TIER);
+}
+
 /** The two fields of a prioritized score. */
 export function unpackPrioritized(score: number): { readonly tier: number; readonly arrival: number } {
   const tier = Math.floor(score / SCORES_PER_TIER);

@@ -1,4 +1,4 @@
-import { lostBits, unpackBits, type BitField } from '#engine/queue/index.ts';
+import { bitLength, lostBits, unpackBits, type BitField } from '#engine/queue/index.ts';
 import type { ReactNode } from 'react';
 import './bit-ruler.css';
 
@@ -13,17 +13,16 @@ interface BitRulerProps {
 
 /** Hides a part of the picture from screen readers, search and the Markdown copy. */
 const PICTURE_ONLY = { 'aria-hidden': true, 'data-search-ignore': true };
-const bitLength = (value: bigint): number => value.toString(2).length;
 
 /** Draws scores in binary. Every row collapses the same leading zeros, so that the digits line up. */
 export function BitRuler({ fields, rows, isCompared }: BitRulerProps): ReactNode {
   const unpacked = rows.map(({ score }) => unpackBits(score, fields));
   const differences = isCompared ? rows.slice(1).map(({ score }, row) => bitLength(score ^ rows[row]!.score) - 1) : [];
-  const halfOf = (place: number): string => (place < fields[1]!.bits ? 'low' : 'high');
+  const sideOf = (place: number): string => (place < fields[1]!.bits ? 'low' : 'high');
 
   function drawDigit(row: number, place: number): ReactNode {
     const isJoined = differences[row - 1] === place || undefined;
-    const mark = isJoined || differences[row] === place ? halfOf(place) : undefined;
+    const mark = isJoined || differences[row] === place ? sideOf(place) : undefined;
     const { score } = rows[row]!;
     return (
       <span key={place} data-bit={place} data-mark={place < lostBits(score) ? 'lost' : mark} data-joined={isJoined}>
@@ -40,7 +39,7 @@ export function BitRuler({ fields, rows, isCompared }: BitRulerProps): ReactNode
     const places = Array.from({ length }, (_, index) => lowest + length - 1 - index);
     return (
       <div data-field={name}>
-        <small {...PICTURE_ONLY}>{at === 0 && isCompared ? 'high' : `${halfOf(lowest)} ${bits}`} bits</small>
+        <small {...PICTURE_ONLY}>{at === 0 && isCompared ? 'high' : `${sideOf(lowest)} ${bits}`} bits</small>
         <div className="bit-digits" data-short={length <= 4 || undefined} {...PICTURE_ONLY}>
           {length < bits && <i>{drawDigit(row, lowest + bits - 1)}</i>}
           <span>{places.flatMap((place) => [place % 4 === 3 && ' ', drawDigit(row, place)])}</span>
@@ -66,8 +65,8 @@ export function BitRuler({ fields, rows, isCompared }: BitRulerProps): ReactNode
       </ul>
       {differences.map((place, row) => (
         <p key={rows[row]!.score}>
-          <span data-mark={halfOf(place)} />
-          <code>{rows[row]!.name}</code> and <code>{rows[row + 1]!.name}</code> first differ in the {halfOf(place)}{' '}
+          <span data-mark={sideOf(place)} />
+          <code>{rows[row]!.name}</code> and <code>{rows[row + 1]!.name}</code> first differ in the {sideOf(place)}{' '}
           bits, where <code>{rows[row]!.name}</code> has the 0, so it runs sooner.
         </p>
       ))}

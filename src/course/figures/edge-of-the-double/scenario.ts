@@ -1,4 +1,4 @@
-import { addPrioritized, MAIL, MAX_PRIORITY, SCORES_PER_TIER } from '#engine/queue/index.ts';
+import { addPrioritized, exactPrioritizedScore, MAIL, MAX_PRIORITY, SCORES_PER_TIER } from '#engine/queue/index.ts';
 import { scoredMembers, type ScoredMember } from '#engine/redis/index.ts';
 import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
 import { code, list } from '#lib/words.ts';
@@ -42,7 +42,7 @@ export function counterOf(id: string, reach: number): number {
 
 /** A job's score before it is rounded to a double. */
 export function exactScoreOf(id: string, { tier, reach }: EdgeState): bigint {
-  return BigInt(tier) * BigInt(SCORES_PER_TIER) + BigInt(counterOf(id, reach) % SCORES_PER_TIER);
+  return exactPrioritizedScore(tier, counterOf(id, reach));
 }
 
 function addAll({ prepare, send }: ActionContext<unknown>, state: EdgeState): Result<EdgeState> {

@@ -1,5 +1,5 @@
-import { enqueue, MAIL, prioritizedScore, takeJob, unpackPrioritized } from '#engine/queue/index.ts';
-import type { Send } from '#engine/redis/index.ts';
+import { enqueue, MAIL, takeJob, unpackPrioritized } from '#engine/queue/index.ts';
+import { scoredMembers, type ScoredMember, type Send } from '#engine/redis/index.ts';
 import { whole, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
 import { code } from '#lib/words.ts';
 
@@ -37,13 +37,16 @@ function start({ prepare, send }: ActionContext<unknown>): Result<WaitFirstState
   };
 }
 
+const hasUrgentJob = (set: readonly ScoredMember[]): boolean =>
+  set.some(({ score }) => unpackPrioritized(score).tier === 1);
+
 function pop({
   send,
   prepare,
   state: { priorities, overtakes },
 }: ActionContext<WaitFirstState>): Result<WaitFirstState> {
   const state = { priorities, overtakes };
-  const isUrgentWaiting = prepare('ZCOUNT', MAIL.prioritized, '-inf', `(${prioritizedScore(2, 0)}`) !== 0;
+  const isUrgentWaiting = hasUrgentJob(scoredMembers(prepare('ZRANGE', MAIL.prioritized, 0, 0, 'WITHSCORES')));
   const hadCounter = prepare('EXISTS', MAIL.pc) === 1;
   const taken = takeJob(send, MAIL);
   if (!taken) {
@@ -87,8 +90,7 @@ export const zpopminHead: Scenario<WaitFirstState, WaitFirstActions> = {
       name: 'starve-urgent',
       text: 'Make three jobs run before priority 1.',
       isReached: ({ state }) => state.overtakes >= 3,
-      needsReset: ({ keys, state }) =>
-        keys.sortedSet(MAIL.prioritized).every(({ member }) => state.priorities[member] !== 1),
+      needsReset: ({ keys }) => !hasUrgentJob(keys.sortedSet(MAIL.prioritized)),
     },
     {
       name: 'from-one',

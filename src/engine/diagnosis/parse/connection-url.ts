@@ -32,30 +32,30 @@ export function expandUrl(line: string, mayHaveCommand = true): string {
   });
 }
 
-const option = (flag: string, value = ''): string | false => value !== '' && `${flag} ${quoteWord(value)}`;
+const formatOption = (flag: string, value = ''): string | false => value !== '' && `${flag} ${quoteWord(value)}`;
 /** Reads a number as ioredis does, so `03/` is 3. `NaN` is left for the caller to reject. */
-const number = (text = ''): string => text && String(Number.parseInt(text, 10));
+const normaliseNumber = (text = ''): string => text && String(Number.parseInt(text, 10));
 
 /** Returns the options for a URL without its scheme, and `false` for each one that it doesn’t need. */
 function toOptions(url: string): (string | false)[] {
   const at = url.replace(QUERY_WITH_LOGIN, '').lastIndexOf('@');
   const login = url.slice(0, Math.max(at, 0));
-  // If a host can end at a `?` or `#` in the login, ioredis takes that one, but it may be part of a password.
+  // In `redis://:p@ss#word@host`, ioredis connects to `ss`, but that is probably part of an unescaped password.
   const isAmbiguous = /^(?:[^?#]*@)?[^:/?#]+(?::\d*)?(?:\/[^?#]*)?[?#]/.test(login);
   const address = ADDRESS.exec(url.slice(at + 1));
   if (!address || (isAmbiguous && /\?.*=/.test(login))) return [LEFT_OUT];
   const [, ipv6, host, port, database, search = ''] = address;
   const query = Object.fromEntries(new URLSearchParams(search));
-  // redis-cli reads a login without a colon as a password, and ioredis as a user, so it is neither shown nor ignored.
+  // A login without a colon is a password to redis-cli and a user to ioredis, so it is hidden, with a warning.
   const [, name = '', secret = ''] = /^(?:([^:]*):)?(.*)/.exec(login)!;
   const user = name || secret ? name.replace(/%[0-7][\da-f]/gi, decodeURIComponent) : query.username;
   const password = name || secret ? secret : /(?:^|&)password=([^&]+)/.exec(search)?.[1];
   return [
     ...(query.path
-      ? [option('-s', query.path)]
-      : [option('-h', ipv6 || host || query.host), option('-p', number(port || query.port))]),
-    option('-n', number(database || query.db)),
-    option('--user', user),
+      ? [formatOption('-s', query.path)]
+      : [formatOption('-h', ipv6 || host || query.host), formatOption('-p', normaliseNumber(port || query.port))]),
+    formatOption('-n', normaliseNumber(database || query.db)),
+    formatOption('--user', user),
     !!query.tls && '--tls',
     // redis-cli ignores `--user` without a password.
     !!(user || password) && (/%[\da-f]{2}/i.test(password ?? '') ? ENCODED_PASSWORD : '--askpass'),

@@ -136,9 +136,7 @@ function splitWords(text: string): string[] {
 }
 
 function applyPrompt(options: Options, [, host = '', port = '', socket = '', database = '0']: RegExpExecArray): void {
-  options
-    .set('-h', host.replace(/^\[(.*)\]$/, '$1'))
-    .set('-p', port)
-    .set('-s', socket)
-    .set('-n', database);
+  options.set('-h', stripBrackets(host)).set('-p', port).set('-s', socket).set('-n', database);
 }
+
+const stripBrackets = (host: string): string => host.replace(/^\[(.*)\]$/, '$1');

@@ -33,11 +33,16 @@ export function rankSubjects(checked: readonly CheckedSubject[], connection: Pas
   // A calm note must not lead while counts went unchecked. Skipped counts come first, as they may be the last set.
   const doubtOf = ({ diagnoses }: Subject): number => ['unchecked-counts', 'skipped-counts'].indexOf(diagnoses[0]!.id);
   // Output from the wrong database puts every other finding in doubt.
-  const isMisread = ({ diagnoses }: Subject): number => Number(diagnoses[0]!.id === 'select-failed');
+  const isWrongDatabase = ({ diagnoses }: Subject): boolean => diagnoses[0]!.id === 'select-failed';
   const ranked = checked
     .map((subject) => judge(subject, checked, connection))
     .filter(({ diagnoses }) => diagnoses.length > 0)
-    .toSorted((a, b) => isMisread(b) - isMisread(a) || bySeverity(leadOf(a), leadOf(b)) || doubtOf(b) - doubtOf(a));
+    .toSorted(
+      (a, b) =>
+        Number(isWrongDatabase(b)) - Number(isWrongDatabase(a)) ||
+        bySeverity(leadOf(a), leadOf(b)) ||
+        doubtOf(b) - doubtOf(a),
+    );
   const surplus = new Set(ranked.filter(({ snapshot }) => snapshot).slice(MAX_DIAGNOSED));
   return ranked.filter((subject) => !surplus.has(subject));
 }
