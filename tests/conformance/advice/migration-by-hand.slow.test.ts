@@ -232,6 +232,15 @@ describe.each([
     expect(await finish(PLAIN)).toEqual(times);
   });
 
+  test('loses a cron run that is overdue at the last deploy', async () => {
+    const { queue, migrate } = await deploy(PLAIN);
+    await migrate({ wait: tick });
+    await runUntil('02:30');
+    vi.setSystemTime(at('03:10'));
+    await deployUpsert(queue, 'migrated-0', { name: PLAIN.name, data: PLAIN.data, opts: OPTIONS, repeat: CRON });
+    expect(await finish(PLAIN)).toEqual(HOURS.filter((time) => time !== '03:00'));
+  });
+
   test('is still listed after reaching its limit, and is removed without running again', async () => {
     const { queue, migrate } = await deploy(USED_UP);
     expect(await server.call('ZCARD', 'bull:mail:repeat')).toBe(2);

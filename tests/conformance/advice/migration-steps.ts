@@ -122,7 +122,7 @@ export async function isBullFinished(bull: Bull.Queue): Promise<boolean> {
   return jobs.length === 0;
 }
 
-/** The last step of both notes: new code starts, and upserts a schedule as it is written there. */
+/** The last step of both notes: new code upserts a schedule as it is written there. No run may be overdue. */
 export async function deployUpsert(queue: Queue, id: string, { repeat, ...template }: OldCode): Promise<void> {
   await queue.upsertJobScheduler(id, writeSchedule(repeat, undefined), template);
 }
