@@ -37,7 +37,7 @@ export function describeConnection(text: string): { readonly note: string; reado
   const sentences = [
     container.length + options.length > 0 && `The command uses ${asCode(joinOptions(used))}.`,
     needsPassword && 'It will ask for your password.',
-    line.includes(ENCODED_PASSWORD) && 'The one in the URL is percent-encoded, so type it decoded.',
+    line.includes(ENCODED_PASSWORD) && 'The password in the URL is percent-encoded, so type it decoded.',
     ...(container.length > 0
       ? [
           needsPassword && 'Don’t redirect its output to a file, because that would hide the prompt.',
