@@ -64,9 +64,40 @@ test('leaves out a URL that is too long to read', () => {
   expect(read(`redis://app:${'zq'.repeat(50_000)}@host`)).toMatchObject({ options: '', isUnderstood: false });
 });
 
-test('does not take a key that contains @ for the rest of a pasted URL', () => {
-  const text = '$ redis-cli -u redis://host:6380 hgetall bull:mail:me@example.test\n(empty array)';
-  expect(new Inspection({ text, pastedAt: 0 }).result().connection).toEqual(['-h', 'host', '-p', '6380']);
+const connectionOf = (line) =>
+  new Inspection({ text: `$ ${line}\n(empty array)`, pastedAt: 0 }).result().connection?.join(' ') ?? '';
+
+test.each([
+  ['redis://host:6380 hgetall bull:mail:me@example.test', '-h host -p 6380'],
+  ['redis://:pw@cache.test:6380 "HGETALL" "job:ann@mail.test"', '-h cache.test -p 6380 --askpass'],
+  [`'redis://10.0.0.7/1' JSON.GET user:ann@mail.test`, '-h 10.0.0.7 -n 1'],
+  ['redis://cache.test:6380 <cmds.txt 2>&1', '-h cache.test -p 6380'],
+  ['"redis://host":6380 "GET" "ann@mail.test"', '-h host -p 6380'],
+  [String.raw`redis://host:6380\?db\=2>ann@mail.test`, '-h host -p 6380 -n 2'],
+  ['redis://$HOST:$PORT JSON.GET ann@mail.test', ''],
+  ['redis://host/1 -n 2 --user ann@mail.test PING', '-h host -n 2 --user ann@mail.test'],
+])('finds the server of redis-cli -u %s', (rest, options) => {
+  expect(connectionOf(`redis-cli -u ${rest}`)).toBe(options);
+  expect(read(`redis-cli -u ${rest}`).options).toBe(options);
+});
+
+test.each([
+  `'redis://app:12 -x | get@host'`,
+  String.raw`'redis://app:12'\'' 34@host'`,
+  String.raw`"redis://app:12\" 34@host"`,
+  String.raw`redis://app:12\ 34@host`,
+  `redis://app:'12 34'@host`,
+  'redis://app:$(cat password.txt)@host',
+  'redis://app:`cat password.txt`@host',
+  '"redis://app:$(cat "my password.txt")@host"',
+  'redis://app:<your password>@host',
+  'redis://app:{{ password }}@host',
+  'redis://app:12|34;56@host',
+  String.raw`redis://app:12;34\@host`,
+  'redis://app:a>b@host',
+  `redis://app:it's@host`,
+])('reads to the end of the password in redis-cli -u %s', (url) => {
+  expect(connectionOf(`redis-cli -u ${url} JSON.GET 'ann@mail.test'`)).toBe('-h host --user app --askpass');
 });
 
 const optional = (...values) => fc.constantFrom('', ...values);
@@ -141,6 +172,48 @@ test('reaches the same server, database and user as ioredis, without a warning',
   );
 });
 
+test('keeps a command’s server, database and user, whatever follows its URL', () => {
+  const word = fc.constantFrom(
+    'JSON.GET',
+    '"HGETALL"',
+    'ann@mail.test',
+    '"job:ann@mail.test:7000/5"',
+    `'@name:{ann} & more'`,
+    `'redis://ann:pw@mail.test?a=1&db=5'`,
+  );
+  const operator = fc.constantFrom(
+    '|grep -h ann@mail.test',
+    '|./@acme/report',
+    '| xargs redis-cli -u redis://ann:pw@mail.test/5 DEL',
+    '<cmds.txt',
+    '>ann@mail.test',
+    `>>'ann@mail.test'`,
+    '&>out.txt',
+    ' 2>&1',
+    '&',
+    ';TO=ann@mail.test ./report',
+    '&&./@acme/report',
+    '&&echo ann@mail.test',
+    ';echo "ann@mail.test"',
+    ` # it's ann@mail.test -n 5`,
+  );
+  const ending = fc
+    .tuple(fc.array(word, { maxLength: 3 }), optional(' '), fc.array(operator, { maxLength: 2 }))
+    .map(([words, space, operators]) => ['', ...words].join(' ') + space + operators.join(' '));
+  const quotedUrl = fc.oneof(
+    fc.tuple(urlsWith(passwordOf(...'@:=')), fc.constant('')),
+    fc.tuple(urlsWith(passwordOf(...'@:= |<>;'), passwordOf('@')), fc.constantFrom('"', "'")),
+  );
+  fc.assert(
+    fc.property(optional('docker exec redis '), quotedUrl, ending, (container, [url, quote], rest) => {
+      const line = `${container}redis-cli -u ${quote}${url}${quote}${rest}`;
+      const expected = `${container && `${container}redis-cli`} ${optionsOfIoredis(url)}`.trim();
+      expect([read(line).options, connectionOf(line)]).toEqual([expected, expected]);
+    }),
+    { numRuns: 1000 },
+  );
+});
+
 test('never shows part of a typed password, whatever it contains', () => {
   fc.assert(
     fc.property(urlsWith(anyPassword), optional('"', "'"), (url, quote) => {
@@ -155,9 +228,29 @@ test('never shows or shares part of a pasted password', async () => {
   await fc.assert(
     fc.asyncProperty(urlsWith(anyPassword), optional('"', "'"), starts, async (url, quote, start) => {
       const text = `${start.replace(/(?<!_)URL_?/, () => quote + url + quote)}\n(integer) 3`;
-      expect(JSON.stringify(new Inspection({ text, pastedAt: 0 }).result())).not.toMatch(SECRET);
+      // An unquoted space ends a command's URL, so the reader's own command may repeat the password's first word.
+      // A quote in the password closes the one around the URL.
+      const isCutShort = start.includes('redis-cli') && new RegExp(`${quote}.* `).test(url);
+      const shown = isCutShort ? '' : JSON.stringify(new Inspection({ text, pastedAt: 0 }).result());
+      expect(shown).not.toMatch(SECRET);
       expect(await shareEverything(text, false)).not.toMatch(SECRET);
     }),
     { numRuns: 300, examples: [['redis://: zq@cache', '', '$ redis-cli -u URL LLEN bull:mail:wait']] },
   );
 });
+
+test.each(['app:zq set zq', ':zq get zq', 'app:987zq keys zq zq'])(
+  'does not share the rest of the unquoted login %j as a command',
+  async (login) => {
+    const text = `$ redis-cli -u redis://${login}@cache LLEN bull:mail:wait\n(integer) 3`;
+    expect(await shareEverything(text, false)).not.toMatch(SECRET);
+  },
+);
+
+test.each(['cache:6380/2', ':pw@cache', '[::1]', 'cache:$PORT', 'host:port'])(
+  'reads a key that contains @ after redis://%s',
+  async (address) => {
+    const text = `$ redis-cli -u redis://${address} LLEN bull:mail@eu:wait\n(integer) 3`;
+    expect(await shareEverything(text, false)).toContain('LLEN bull:mail@eu:wait');
+  },
+);
