@@ -163,6 +163,13 @@ test('says first that a snapshot came from database 0 when SELECT was refused', 
     );
 });
 
+test.each(['WRONGPASS invalid username-password pair', 'ERR Client sent AUTH, but no password is set'])(
+  'does not assume that “%s” came from redis-cli',
+  (error) => {
+    expect(JSON.stringify(diagnoseText(`ReplyError: ${error}`).subjects)).toContain('If this came from `redis-cli`, ');
+  },
+);
+
 test.for(['--askpass', '--user nobody --askpass'])(
   'says that %s read database 0 when AUTH was refused',
   (options, { skip }) => {

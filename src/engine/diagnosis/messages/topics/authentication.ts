@@ -1,7 +1,8 @@
 import type { KnownMessage } from '../known-message.ts';
 import { LESSONS } from '../../lessons.ts';
 
-const CARRIES_ON = 'After `AUTH failed`, `redis-cli` ignores `-n`, so any output came from database 0.';
+const CARRIES_ON =
+  'If this came from `redis-cli`, which ignores `-n` after `AUTH failed`, any output came from database 0.';
 
 export const AUTHENTICATION = {
   'wrong-password': {
