@@ -13,6 +13,17 @@ const MAX_BYTES = 300_000;
 const MAX_TOOL_BYTES = 350_000;
 /** The stylesheets in a page's HTML, which block its first paint. */
 const MAX_BLOCKING_BYTES = 30_000;
+/** Their number matters too, because HTTP/1.1 fetches only six at a time. */
+const MAX_BLOCKING_SHEETS = 8;
+/** These pages have more figures or tools with styles of their own. */
+const MAX_BLOCKING_SHEETS_BY_PAGE = {
+  '/build/': 10,
+  '/r4-01/score-is-the-fire-time/': 10,
+  '/r4-01/sweep-on-the-workers-path/': 9,
+  '/r4-01/zrangebyscore-promotion/': 11,
+  '/r4-03/fifo-within-a-tier/': 9,
+  '/tour/': 11,
+};
 const SAMPLE_LESSON = '/r4/';
 
 /** The page's width, including any overflow. */
@@ -44,6 +55,8 @@ for (const path of PAGES) {
     expect(bytes).toBeLessThanOrEqual([...EDITOR_PAGES, '/score/'].includes(path) ? MAX_TOOL_BYTES : MAX_BYTES);
     expect(blocking).toBeGreaterThan(0);
     expect(blocking).toBeLessThanOrEqual(MAX_BLOCKING_BYTES);
+    const sheets = html.match(/<link rel="stylesheet"(?![^>]*media="print")/g);
+    expect(sheets.length).toBeLessThanOrEqual(MAX_BLOCKING_SHEETS_BY_PAGE[path] ?? MAX_BLOCKING_SHEETS);
 
     await page.unrouteAll({ behavior: 'wait' });
     for (const figure of (await page.locator('figure[data-figure]:visible').all()).slice(1)) await wake(figure);
