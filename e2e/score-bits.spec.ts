@@ -90,3 +90,19 @@ for (const [score, fields] of [
     expect(await readRows(page)).toMatchObject([{ score }]);
   });
 }
+
+test('the inspector keeps a delayed score on one line, or else puts its low bits on the last line', async ({
+  page,
+}) => {
+  await page.goto('/inspect/');
+  await page.locator('textarea:enabled').fill('7367475200004095');
+  const topOf = async (bit) => (await page.locator(`[data-bit="${bit}"]`).boundingBox()).y;
+  for (const width of [1366, 768, 390, 320]) {
+    await page.setViewportSize({ width, height: 650 });
+    await expect(async () => {
+      const [first, last, ...low] = await Promise.all([52, 12, 11, 0].map(topOf));
+      expect(low).toEqual([last, last]);
+      expect(first === last, `one line at ${width} px`).toBe(width >= 768);
+    }).toPass();
+  }
+});
