@@ -30,6 +30,11 @@ const SCHEDULES = Object.entries({
 const [PLAIN] = SCHEDULES;
 const USED_UP = { ...PLAIN, repeat: { ...CRON, limit: 1 }, total: 1 };
 const ENDED = { ...PLAIN, repeat: { every: HOUR, endDate: at('01:05') } };
+/** Their last run is due at 02:00. */
+const ENDING = [
+  ['a cron pattern', { ...PLAIN, repeat: { ...CRON, endDate: at('02:05') } }],
+  ['an interval', { ...PLAIN, repeat: { every: HOUR, endDate: at('02:05') } }],
+];
 /** The options that an earlier deploy gave the same job. It would run at 02:30. */
 const STALE = { cron: '30 2 * * *', tz: 'UTC' };
 const isWanted = ({ cron, pattern }) => (cron ?? pattern) !== STALE.cron;
@@ -224,6 +229,14 @@ describe.each([
     expect(await server.call('ZCARD', 'bull:mail:repeat')).toBe(1);
   });
 
+  test.each(ENDING)('keeps the overdue last run of %s that has ended', async (___, schedule) => {
+    const { migrate } = await deploy(schedule);
+    vi.setSystemTime(at('02:10'));
+    await migrate({ wait: tick });
+    expect(await finish(schedule)).toEqual(['01:00', '02:20']);
+    expect(await server.call('ZCARD', 'bull:mail:repeat')).toBe(1);
+  });
+
   test.each(DEPLOYS)('stays in step when the last deploy upserts %s', async (___, repeat, times) => {
     const { queue, migrate } = await deploy({ ...PLAIN, repeat });
     await migrate({ wait: tick });
@@ -329,6 +342,14 @@ describe('a schedule from Bull', () => {
     expect(await bull.getDelayedCount()).toBe(3);
     await migrateFromBull(bull, queue);
     expect(await finish(ENDED)).toEqual(['01:00']);
+    expect(await isBullFinished(bull)).toBe(true);
+  });
+
+  test.each(ENDING)('keeps the overdue last run of %s that has ended', async (_, schedule) => {
+    await fill(bull, schedule);
+    vi.setSystemTime(at('02:10'));
+    await migrateFromBull(bull, queue, { wait: tick });
+    expect(await finish(schedule)).toEqual(['01:00', '02:20']);
     expect(await isBullFinished(bull)).toBe(true);
   });
 

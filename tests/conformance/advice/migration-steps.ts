@@ -34,8 +34,9 @@ const omit = (object: object, keys: string[]): object =>
 const dueTime = (job: Job): number => job.timestamp + job.delay;
 const refuseToWait = () => Promise.reject(new Error('The steps say to wait for a worker'));
 
+const hasEnded = ({ endDate }: OldRepeat): boolean => !!endDate && new Date(endDate).getTime() < Date.now();
 const isRecreated = (repeat: OldRepeat, { isWanted = () => true }: Reader): boolean =>
-  isWanted(repeat) && !(repeat.endDate && new Date(repeat.endDate).getTime() < Date.now());
+  isWanted(repeat) && !hasEnded(repeat);
 
 function writeSchedule({ cron, utc, ...repeat }: OldRepeat, job: Job | undefined): RepeatOptions {
   const schedule: RepeatOptions = omit(repeat, ['immediately']);
@@ -79,6 +80,8 @@ export async function migrateFromBullMQ(queue: Queue5, entry: Entry, reader: Rea
   const { key, oldCode } = entry;
   const { pause, wait = refuseToWait } = reader;
   if (isRecreated(oldCode.repeat, reader)) await createScheduler(queue, entry, reader);
+  const isOverdue = (job: Job): boolean => job.repeatJobKey === key && !job.processedOn && dueTime(job) <= Date.now();
+  while (hasEnded(oldCode.repeat) && (await queue.getJobs(UNFINISHED)).some(isOverdue)) await wait();
 
   await (isOnVersion6(queue) ? queue.removeJobScheduler(key) : queue.removeRepeatableByKey(key));
   await pause?.(4);
