@@ -4,7 +4,7 @@ import { Redis as Connection } from 'ioredis';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { interleavings, type Order } from './interleavings.ts';
-import { raceCommands, runTwice, startRace, takeTurn, turnsEach, type Race, type Rule } from './race.ts';
+import { KEY, NOW, raceCommands, runTwice, startRace, takeTurn, turnsEach, type Race, type Rule } from './race.ts';
 
 let real: RealRedis;
 let connections: Connection[];
@@ -65,4 +65,15 @@ test.each([
     expect(won.length).toBe(rule === 'script' ? 0 : jobs);
   }
   expect(outcomes).toContain(rule !== 'script');
+});
+
+test.each(['pipeline', 'multi'])('two workers that read a job both push it, even inside %s()', async (batch) => {
+  await real.pipeline([['FLUSHALL'], ...setupCommands(2, 1)]);
+  const workers = connections.slice(0, 2);
+  const found = await Promise.all(workers.map((worker) => worker.zrangebyscore(KEY, '-inf', NOW)));
+  const replies = await Promise.all(
+    workers.map((worker, at) => worker[batch]().zrem(KEY, found[at]).lpush('wait', found[at]).exec()),
+  );
+  expect(replies.map(([[, removed]]) => removed).toSorted()).toEqual([0, 1]);
+  expect(await real.call('LRANGE', 'wait', '0', '-1')).toEqual(['pay', 'pay']);
 });
