@@ -8,9 +8,9 @@ import { isOver, PAYMENT, type Turn } from './race.ts';
 import { nameOf, timesText, type RaceState } from './scenario.ts';
 
 /** Says why the customer paid what they did. A single charge is not explained until the race is over. */
-function explain({ race, isReplyPending }: RaceState, [, ...repeats]: readonly Turn[]): string {
+function explain({ race, isReplyPending, isCheckPending }: RaceState, [, ...repeats]: readonly Turn[]): string {
   if (repeats.length > 0) return `${list(repeats.map(({ worker }) => nameOf(worker)))} ignored the 0`;
-  if (isReplyPending || !isOver(race)) return 'so far';
+  if (isReplyPending || isCheckPending || !isOver(race)) return 'so far';
   return { ignore: 'by lucky timing', obey: 'only the winner ran it', script: 'the script is atomic' }[race.rule];
 }
 

@@ -31,7 +31,7 @@ export function Drawing({ frame, act, simple, ...stage }: DrawingProps<RaceState
       <Job key={`${id} gone`} name={id} label={hasRoom ? 'removed' : 'gone'} state="absent" {...from} />
     );
     const copies = layout.stations.map(({ jobAt }, worker) => {
-      const progress = holdings(race, worker, state.isReplyPending).get(id);
+      const progress = holdings(state, worker).get(id);
       // Only the worker that removes the job from Redis has the job itself.
       const isCopy = progress !== 'owned' && progress !== 'ran';
       return (

@@ -22,7 +22,7 @@ export function RaceWorker({ state, index, layout, canStep, onStep }: RaceWorker
   const { race } = state;
   const { worker, button, trail, trailLabel, reply } = layout.stations[index]!;
   const name = nameOf(index);
-  const held = holdings(race, index, state.isReplyPending);
+  const held = holdings(state, index);
   const turns = race.turns.filter((turn) => turn.worker === index);
   const claim = turns.findLast(({ command }) => command[0] === 'ZREM');
   const claimed = String(claim?.command[2]);

@@ -87,7 +87,7 @@ test('plays the race one event at a time', () => {
     .view()
     .moments.map(({ state, keys }) => [
       keys.sortedSet(KEY).length,
-      ...[0, 1].map((worker) => holdings(state.race, worker, state.isReplyPending).get('pay')),
+      ...[0, 1].map((worker) => holdings(state, worker).get('pay')),
     ]);
   expect(shown).toEqual([
     [1, undefined, undefined],
@@ -108,7 +108,32 @@ test('the survey follows the rule until the next race', () => {
   expect(after('1.survey.step-0').state.isSurveyShown).toBe(false);
 });
 
-test('changing the rule after a race has started says that the race is replayed', () => {
-  expect(after('1.finish.rule-obey').sentence).toMatch(/^The race is replayed\..* Each job runs once\.$/);
-  expect(after('1.rule-obey').sentence).not.toContain('replayed');
+test('changing the rule after a race has started says that it is the same race', () => {
+  expect(after('1.finish.rule-obey').sentence).toMatch(/^This is the same race\..* Each job runs once\.$/);
+  expect(after('1.rule-obey').sentence).not.toContain('same race');
+});
+
+const progressOf = ({ state }) =>
+  state.race.workers.map((_, worker) => [...holdings(state, worker).values()].join(' '));
+
+test.each([
+  ['two workers', '1.finish', 'B', ['ran', 'refused']],
+  ['three workers', '1.workers-3.finish', 'B and C', ['ran', 'refused', 'refused']],
+  ['two jobs', '1.jobs-2.finish', 'B', ['ran ran', 'refused refused']],
+  ['a race that ends with a read', `1.workers-3${turns('ABBACC')}`, 'A', ['refused', 'ran', '']],
+  ['an unfinished race', `1.workers-3${turns('ABCAB')}`, 'B', ['ran', 'refused', 'seen']],
+])('turning the check on shows each loser holding its copy and then dropping it, with %s', (_, link, losers, held) => {
+  const { moments, frame } = new Replay(claimRace, `${link}.rule-obey`).view();
+  expect(moments.map(progressOf)).toEqual([held]);
+  expect(moments[0].sentence).toContain(`returns 0 to ${losers} again`);
+  expect(progressOf(frame)).toEqual(held.map((jobs) => jobs.replaceAll('refused', 'skipped')));
+});
+
+test.each([
+  ['the check is turned off', '1.finish.rule-obey.rule-ignore'],
+  ['the workers use a script', '1.finish.rule-script'],
+  ['no worker got a 0', `1${turns('AABB')}.rule-obey`],
+  ['every order is shown', '1.finish.survey.rule-obey'],
+])('changes the rule instantly when %s', (_, link) => {
+  expect(new Replay(claimRace, link).view().moments).toEqual([]);
 });
