@@ -290,3 +290,11 @@ test('a full stop after a term stays on its line', async ({ page }) => {
     expect(apart, `at ${width} px`).toEqual([]);
   }
 });
+
+test('the picture of two sets shows which job a worker gets at each time', async ({ page }) => {
+  await page.goto('/r4-03/');
+  await expect(page.getByRole('img', { name: 'If a worker first asks' }).locator('.two-sets-case')).toHaveText([
+    /9:02.*delayed.*reset due 9:05.*ready.*backup priority 5.*it gets backup/,
+    /9:06.*delayed.*empty.*ready.*reset priority 1.*backup priority 5.*it gets reset/,
+  ]);
+});

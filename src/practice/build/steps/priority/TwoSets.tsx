@@ -1,34 +1,50 @@
 import type { ReactNode } from 'react';
 import './two-sets.css';
 
-const SETS = [
-  { name: 'delayed', order: 'by due time', job: 'reset', score: 'due at 9:05', state: 'waiting' },
-  { name: 'ready', order: 'by priority', job: 'backup', score: 'priority 5', state: 'ready' },
-] as const;
+/** In priority order. `due` is in minutes after 9:00. */
+const JOBS = [
+  { name: 'reset', priority: 1, due: 5 },
+  { name: 'backup', priority: 5, due: 0 },
+];
 
-/** Where the two jobs of the step's example are at 9:02. It doesn't use the cast, whose chunk loads the whole drawing kit. */
+function Case({ minute, reason }: { readonly minute: number; readonly reason: string }): ReactNode {
+  const sets = { delayed: JOBS.filter(({ due }) => due > minute), ready: JOBS.filter(({ due }) => due <= minute) };
+  return (
+    <div className="two-sets-case">
+      <div>
+        If a worker first asks at <strong>9:0{minute}</strong>
+      </div>
+      {Object.entries(sets).map(([key, jobs]) => (
+        <div key={key} className="two-sets-key" data-set={key}>
+          <b>{key}</b> set <small>by {key === 'ready' ? 'priority' : 'due time'}</small>
+          {jobs.length === 0 && <i>empty</i>}
+          {jobs.map(({ name, priority, due }) => (
+            <span key={name}>
+              <b>{name}</b> {key === 'ready' ? `priority ${priority}` : `due 9:0${due}`}
+            </span>
+          ))}
+        </div>
+      ))}
+      <div>
+        it gets <code>{sets.ready[0]!.name}</code>, <small>{reason}</small>
+      </div>
+    </div>
+  );
+}
+
+/** Draws what a worker finds at either of two times. It doesn't use the cast, whose chunk loads the whole drawing kit. */
 export function TwoSets(): ReactNode {
   return (
     <div
       className="two-sets"
       data-scenery="line"
       role="img"
-      aria-label="At 9:02, reset is in the delayed set, which is sorted by due time. Backup has moved to the ready set, which is sorted by priority. A hash holds both priorities."
+      aria-label="If a worker first asks at 9:02, reset is still in the delayed set, so it gets backup from the ready set. If it first asks at 9:06 instead, delayed is empty and reset is ahead of backup in ready, so it gets reset. A hash holds their priorities: 1 for reset and 5 for backup."
     >
-      {SETS.map(({ name, order, job, score, state }) => (
-        <div key={name}>
-          <b>{name}</b> set
-          <br />
-          {order}
-          <span className="two-sets-job" data-state={state}>
-            <b>{job}</b> {score}
-          </span>
-        </div>
-      ))}
-      <span>
-        when due <b>→</b>
-      </span>
-      <div>
+      <Case minute={2} reason="the only job that is due" />
+      <strong>or</strong>
+      <Case minute={6} reason="the more urgent of two due jobs" />
+      <div className="two-sets-key">
         <b>priorities</b> hash: <code>reset</code>&nbsp;1, <code>backup</code>&nbsp;5
       </div>
     </div>
