@@ -558,3 +558,34 @@ describe('TypeScript that the lab compiles', () => {
     expect(await explainError(new Error('failed'), toFiles('const a = ;'))).toBeUndefined();
   });
 });
+
+describe('a call that needs an active job’s lock', () => {
+  const POSTPONE = 'await job.moveToDelayed(Date.now() + 45_000, token);\nthrow new DelayedError();';
+  const HANDLER = `async (job, token) => {\nif (job.attemptsStarted > 1) return;\n${POSTPONE}\n}`;
+
+  test.each([
+    POSTPONE,
+    `await job.moveToCompleted('done', token);`,
+    `await current?.moveToFailed(new Error('declined'), current.token);`,
+    'await job.moveToWait(token);',
+    'if (await job.moveToWaitingChildren(token)) throw new WaitingChildrenError();',
+    'setInterval(() => job.extendLock(token, 30_000), 10_000);',
+    'const postpone = (active) => active.moveToDelayed(Date.now(), token);\nawait postpone(job);',
+  ])('is refused if the lab would have to invent the job, as in %j', async (fragment) => {
+    const files = toFiles(fragment);
+    const onError = vi.fn<(error: unknown) => void>();
+    expect(completeProgram(files, onError)).toBeUndefined();
+    expect(await explainError(onError.mock.lastCall![0], files)).toContain(
+      'only work inside a worker’s handler, so paste the whole `new Worker(…)`',
+    );
+  });
+
+  test.each([
+    ['in a whole worker', `new Worker('mail', ${HANDLER});`],
+    ['in a named handler', `const handle = ${HANDLER};\nnew Worker('mail', handle);`],
+    ['after getNextJob()', `job = await worker.getNextJob(token);\nawait job.moveToCompleted('done', token, false);`],
+    ['on something other than a job', `await mutex.extendLock(5000);\nawait queue.add('report', {});`],
+  ])('is completed %s', async (_, fragment) => {
+    expect((await completeAndRun(fragment)).completed).not.toEqual([]);
+  });
+});
