@@ -281,7 +281,7 @@ const SCHEDULERS: readonly Advice[] = [
         when === 'before'
           ? {
               'note stop-after-an-upgrade':
-                'Skip to step 4 for an entry that you no longer want, or whose `endDate` has passed…an overdue run…let it finish first…waiting-children…no `processedOn`…`limit - job.opts.repeat.count + 1`…`upsertJobScheduler(id, …a new, unique id…`removeRepeatableByKey(key)`…`repeat::`…`queue.remove(job.id)`…look again…until none is left…[no run is overdue]…upserts the schedulers, with the same ids…(/field-notes/limit-begins-anew/)',
+                'Skip to step 4 for an entry that you no longer want, or whose `endDate` has passed…waiting-children…no `processedOn`…`limit - job.opts.repeat.count + 1`…`upsertJobScheduler(id, …a new, unique id…an overdue run…let that run finish first…`removeRepeatableByKey(key)`…`repeat::`…`queue.remove(job.id)`…look again…until none is left…[no run is overdue]…upserts the schedulers, with the same ids…(/field-notes/limit-begins-anew/)',
             }
           : {
               'note stop-after-an-upgrade':
@@ -306,7 +306,7 @@ const SCHEDULERS: readonly Advice[] = [
     title: 'a repeatable job from Bull is moved to a new queue',
     says: {
       'note older-versions':
-        "must be running, not paused…`getJobs(['delayed', 'waiting'])`…no `processedOn`…unless you no longer want that schedule or its `endDate` has passed…`upsertJobScheduler()`…without `count`, `key` and `jobId`…`removeRepeatable(job.name, job.opts.repeat)`…let any overdue run finish first…[no run is overdue]…upserts the schedulers, with the same ids…(/field-notes/limit-begins-anew/)…no waiting, paused, delayed or active jobs",
+        "must be running, not paused…`getJobs(['delayed', 'waiting'])`…no `processedOn`…unless you no longer want that schedule or its `endDate` has passed…`upsertJobScheduler()`…without `count`, `key` and `jobId`…let any overdue run finish first…`removeRepeatable(job.name, job.opts.repeat)`…[no run is overdue]…upserts the schedulers, with the same ids…(/field-notes/limit-begins-anew/)…no waiting, paused, delayed or active jobs",
     },
     async follow() {
       const bull = closeAfterTest(new Bull('old-mail', { redis: app.options.connection }));
