@@ -10,7 +10,7 @@ const JOBS = [
 function Case({ minute, reason }: { readonly minute: number; readonly reason: string }): ReactNode {
   const sets = { delayed: JOBS.filter(({ due }) => due > minute), ready: JOBS.filter(({ due }) => due <= minute) };
   return (
-    <div className="two-sets-case">
+    <div className="two-sets-case" aria-hidden="true">
       <div>
         If a worker first asks at <strong>9:0{minute}</strong>
       </div>
@@ -39,12 +39,12 @@ export function TwoSets(): ReactNode {
       className="two-sets"
       data-scenery="line"
       role="img"
-      aria-label="If a worker first asks at 9:02, reset is still in the delayed set, so it gets backup from the ready set. If it first asks at 9:06 instead, delayed is empty and reset is ahead of backup in ready, so it gets reset. A hash holds their priorities: 1 for reset and 5 for backup."
+      aria-label="The delayed set is sorted by due time, and the ready set by priority. A worker that first asks at 9:02 gets the backup job, because the reset job is delayed until 9:05. If a worker first asks at 9:06 instead, both jobs are ready, and the reset job comes first. A hash holds their priorities: 1 for reset and 5 for backup."
     >
       <Case minute={2} reason="the only job that is due" />
-      <strong>or</strong>
+      <strong aria-hidden="true">or</strong>
       <Case minute={6} reason="the more urgent of two due jobs" />
-      <div className="two-sets-key">
+      <div className="two-sets-key" aria-hidden="true">
         <b>priorities</b> hash: <code>reset</code>&nbsp;1, <code>backup</code>&nbsp;5
       </div>
     </div>
