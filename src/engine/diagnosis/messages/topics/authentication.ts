@@ -2,7 +2,7 @@ import type { KnownMessage } from '../known-message.ts';
 import { LESSONS } from '../../lessons.ts';
 
 const CARRIES_ON =
-  'If this came from `redis-cli`, which ignores `-n` after `AUTH failed`, any output came from database 0.';
+  'If this came from `redis-cli`, then `AUTH failed` means that it ignored `-n`, so any output came from database 0.';
 
 export const AUTHENTICATION = {
   'wrong-password': {
