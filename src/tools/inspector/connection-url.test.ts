@@ -228,12 +228,11 @@ test('never shows or shares part of a pasted password', async () => {
   await fc.assert(
     fc.asyncProperty(urlsWith(anyPassword), optional('"', "'"), starts, async (url, quote, start) => {
       const text = `${start.replace(/(?<!_)URL_?/, () => quote + url + quote)}\n(integer) 3`;
+      expect(await shareEverything(text, false)).not.toMatch(SECRET);
       // An unquoted space ends a command's URL, so the reader's own command may repeat the password's first word.
       // A quote in the password closes the one around the URL.
-      const isCutShort = start.includes('redis-cli') && new RegExp(`${quote}.* `).test(url);
-      const shown = isCutShort ? '' : JSON.stringify(new Inspection({ text, pastedAt: 0 }).result());
-      expect(shown).not.toMatch(SECRET);
-      expect(await shareEverything(text, false)).not.toMatch(SECRET);
+      if (start.includes('redis-cli') && new RegExp(`${quote}.* `).test(url)) return;
+      expect(JSON.stringify(new Inspection({ text, pastedAt: 0 }).result())).not.toMatch(SECRET);
     }),
     { numRuns: 300, examples: [['redis://: zq@cache', '', '$ redis-cli -u URL LLEN bull:mail:wait']] },
   );
