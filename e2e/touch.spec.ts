@@ -166,3 +166,76 @@ test('a finger taps or drags the player’s slider, but scrolls the page past it
   await expect(slider).toHaveValue(await slider.getAttribute('max'));
   await drag.send('touchEnd');
 });
+
+/** Reads the hint that a drawing is showing, with its edges in the window. No locator can find a pseudo-element. */
+function hintOf(figure: Locator) {
+  return figure.locator('.drawing').evaluate((drawing) => {
+    const style = getComputedStyle(drawing, '::after');
+    if (style.content === 'none' || style.opacity === '0') return undefined;
+    const copy = drawing.appendChild(document.createElement('div'));
+    for (const name of style) copy.style.setProperty(name, style.getPropertyValue(name));
+    const { top, right, bottom, left } = copy.getBoundingClientRect();
+    copy.remove();
+    return { text: style.content, top, right, bottom, left };
+  });
+}
+
+test.describe('the hint on a vertical handle', () => {
+  test.beforeEach(async ({ page }) => {
+    // Stop the hint's clock, so that it can't disappear by itself.
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    const session = await page.context().newCDPSession(page);
+    await session.send('Animation.enable');
+    await session.send('Animation.setPlaybackRate', { playbackRate: 0 });
+  });
+
+  test('answers a tap on the home page’s first screen, without covering the handle', async ({ page }) => {
+    const figure = await openFigure(page, 'smallest-first', '/');
+    await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }));
+    // The window ends too soon for a hint below `invoice`.
+    for (const name of ['Score of password', 'Score of invoice']) {
+      const { x, y, width, height } = await figure.getByRole('slider', { name }).boundingBox();
+      await page.touchscreen.tap(x + width / 2, y + height / 2);
+      await expect(figure.getByRole('slider', { name })).toBeFocused();
+      const hint = await hintOf(figure);
+      expect(hint?.text).toContain('Drag it up or down');
+      expect(hint.bottom).toBeLessThanOrEqual(664);
+      expect(hint.right).toBeLessThanOrEqual(390);
+      expect(Math.max(hint.top - y - height, y - hint.bottom)).toBeCloseTo(6, 0);
+    }
+    await expect(figure).toHaveAttribute('data-step', '0');
+    await (await touch(page, figure.getByRole('slider', { name: 'Score of password' }))).move(0, 40);
+    await expect.poll(() => hintOf(figure)).toBeUndefined();
+  });
+
+  test.describe('with a mouse', () => {
+    test.use({ hasTouch: false, viewport: { width: 1366, height: 650 } });
+
+    test('answers a click, and goes when a drag starts or a key is pressed', async ({ page }) => {
+      const { figure, slider } = await openSlider(page, 'smallest-first', '/', 'Score of password');
+      for (const dismiss of [() => page.keyboard.press('Escape'), () => page.mouse.down()]) {
+        await slider.locator('..').click();
+        expect((await hintOf(figure))?.text).toContain('Drag it up or down');
+        await expect(slider).toHaveValue('9');
+        await dismiss();
+        expect(await hintOf(figure)).toBeUndefined();
+      }
+    });
+
+    test('answers a click on an arrow only at the end of its range', async ({ page }) => {
+      const { figure, slider } = await openSlider(
+        page,
+        'count-or-age',
+        '/production/monitoring/',
+        'Threshold of the count alert',
+      );
+      const pressUpArrow = () => slider.locator('..').click({ position: { x: 12, y: 15 } });
+      await pressUpArrow();
+      await expect(figure).toHaveAttribute('data-step', '1');
+      expect(await hintOf(figure)).toBeUndefined();
+      await slider.press('End');
+      await pressUpArrow();
+      expect((await hintOf(figure))?.text).toContain('Drag it up or down');
+    });
+  });
+});

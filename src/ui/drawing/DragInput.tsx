@@ -1,6 +1,7 @@
 import { least } from 'd3-array';
 import { use, useEffect, useRef, useState, type ReactNode } from 'react';
 import { useEnabled } from '../controls/lock.ts';
+import { hideHint, showHint } from './hint.ts';
 import { StageContext } from './stage-context.ts';
 import type { Point, Scale } from './types.ts';
 import { useDrag } from './use-drag.ts';
@@ -43,18 +44,12 @@ interface DragInputProps extends Drag {
 const ARROW_SHARE = 0.3;
 /** How near to a value in `snapTo` a pointer snaps, in px. */
 const SNAP_DISTANCE = 10;
-/** How long a drawing says that a handle needs a tap, in ms. */
-const HINT_MS = 2000;
 
 /** -1 on the left arrow, 1 on the right one, and otherwise 0. */
 function findArrow(handle: Element, clientX: number): number {
   const { x, width } = handle.getBoundingClientRect();
   const share = (clientX - x) / width;
   return Number(share > 1 - ARROW_SHARE) - Number(share < ARROW_SHARE);
-}
-
-function showTapHint(handle: Element): void {
-  handle.closest('.drawing')?.animate({ opacity: [1, 1] }, { duration: HINT_MS, pseudoElement: '::after' });
 }
 
 /** Makes its parent draggable. Keyboards and screen readers get a native slider. */
@@ -75,14 +70,17 @@ export function DragInput(props: DragInputProps): ReactNode {
     return () => removeEventListener('scroll', disarm);
   }, [isArmed]);
 
-  function change(target: number): void {
+  /** Moves to the nearest step, and returns whether that changed the value. */
+  function change(target: number): boolean {
     const next = Math.min(Math.max(min + Math.round((target - min) / step) * step, min), max);
     if (next !== value) onChange(next);
+    return next !== value;
   }
   const onPointerDown = useDrag({
     isDrag: ({ x, y }: Point) =>
       axis === 'x' ? Math.abs(x) > Math.abs(y) : isArmed || firstDrag === 'any' || (firstDrag === 'down' && y > 0),
     onStart() {
+      hideHint();
       handle.current!.querySelector('input')!.focus({ preventScroll: true });
       origin.current = undefined;
       onDraggingChange?.(true);
@@ -98,11 +96,12 @@ export function DragInput(props: DragInputProps): ReactNode {
     },
     onTap({ clientX, pointerType, target }) {
       const arrow = nudge && target === handle.current ? findArrow(handle.current!, clientX) : 0;
-      if (arrow) change(value + arrow * Math.sign(scale(max) - scale(min)) * nudge!);
+      const hasChanged = arrow !== 0 && change(value + arrow * Math.sign(scale(max) - scale(min)) * nudge!);
+      if (axis === 'y' && !hasChanged) showHint(handle.current!, 'Drag it up or down');
       setArmed(axis === 'y' && pointerType !== 'mouse');
     },
     onEnd: () => onDraggingChange?.(false),
-    onScroll: () => axis === 'y' && showTapHint(handle.current!),
+    onScroll: () => axis === 'y' && showHint(handle.current!, 'Tap it first, then drag'),
   });
 
   return (
@@ -121,6 +120,7 @@ export function DragInput(props: DragInputProps): ReactNode {
         {...{ value, min, max, step }}
         disabled={!isEnabled}
         onChange={(event) => onChange(event.currentTarget.valueAsNumber)}
+        onKeyDown={hideHint}
         onBlur={() => setArmed(false)}
       />
       {children}
