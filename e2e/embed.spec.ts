@@ -155,3 +155,12 @@ async function expectWholeFigure(article: Page, frame: FrameLocator): Promise<vo
     expect(width).toBe(await article.evaluate(() => document.body.clientWidth));
   }).toPass();
 }
+
+test('a figure still works after its frame has been too narrow to draw it', async ({ page }) => {
+  const figure = await openFigure(page, 'starvation', '/embed/starvation/');
+  await page.setViewportSize({ width: 90, height: 650 });
+  await expect(figure.locator('.drawing-layout')).toHaveAttribute('data-width', '200');
+  await page.setViewportSize({ width: 700, height: 650 });
+  await figure.locator('[data-main]').click();
+  await expect(figure).toHaveAttribute('data-step', '1');
+});

@@ -103,3 +103,18 @@ test('a schedule is shown in clock time', async ({ page }) => {
   await playhead.press('Home');
   await expect(playhead).toHaveAttribute('aria-valuetext', '0 s, Tue 30 Jan 2024, 21:00 UTC');
 });
+
+test('the timeline still works after the window has been tiny', async ({ page }) => {
+  await page.goto('/lab/');
+  await expect(page.getByRole('textbox', { name: /^Code of/ })).toBeVisible();
+  await page.getByRole('button', { name: 'Run', exact: true }).click();
+  const view = page.getByRole('group', { name: 'Timeline' });
+  const playhead = view.getByRole('slider', { name: 'Playhead' });
+  await expect(view.locator('.drawing-layout')).toHaveCount(1);
+  await page.setViewportSize({ width: 1, height: 650 });
+  await expect(view.locator('.drawing-layout')).toHaveAttribute('data-width', '200');
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await expect(view.locator('.drawing-layout')).not.toHaveAttribute('data-width', '200');
+  await playhead.press('Home');
+  await expect(playhead).toHaveValue(await playhead.getAttribute('min'));
+});

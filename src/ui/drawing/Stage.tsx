@@ -18,6 +18,8 @@ import { LandingsContext, StageContext, type StageSize, type StageState } from '
 const NARROW_BELOW = 520;
 /** Every drawing fits this width, so none is enlarged beyond it. */
 const MIN_WIDTH = 280;
+/** A narrower stage is laid out at this width, so that subtracting margins never gives a negative length. */
+const MIN_LAYOUT_WIDTH = 200;
 const DEFAULT_REM = 16;
 /** The server cannot measure, so it renders both layouts at typical widths and CSS shows one. */
 const ASSUMED_WIDTHS = [680, 340] as const;
@@ -55,7 +57,7 @@ export function Stage({ height, instant = false, children }: StageProps): ReactN
   }, []);
 
   const zoom = available ? Math.max(Math.min(rem / DEFAULT_REM, available / MIN_WIDTH), 1) : 1;
-  const measured = available && Math.floor(available / zoom);
+  const measured = available && Math.max(Math.floor(available / zoom), MIN_LAYOUT_WIDTH);
 
   const isStill = useReducedMotion() || instant;
   const { wide, narrow } = typeof height === 'number' ? { wide: height, narrow: height } : height;
