@@ -297,3 +297,21 @@ for (const { id, crowded } of FIGURES.filter((figure) => figure.crowded.length >
     }
   });
 }
+
+for (const [id, path, state, width, heading, neighbour] of [
+  ['zpopmin', '/r4-03/zpopmin/', '1.busy', 1366, 'Last 4 of 5 taken', '.verdict'],
+  ['zpopmin', '/r4-03/zpopmin/', '1.busy', 390, 'Last 3 of 5 taken', '.verdict'],
+  ['zpopmin', '/r4-03/zpopmin/', `1.busy.add-3${'.pop'.repeat(5)}`, 360, 'Last 3 of 10', '.verdict'],
+  ['smallest-first', '/', '1.run.run.run.run', 320, 'Last 3 of 4', '.speech > p'],
+  ['zpopmin-head', '/r4-03/zpopmin/', `1${'.add-0.pop'.repeat(10)}`, 390, 'Last 5 of 10', '.line-platform'],
+] as const) {
+  test(`${id} says that its list of taken jobs is cut, in words that fit at ${width} px`, async ({ page }) => {
+    await page.setViewportSize({ width, height: 664 });
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    const figure = await openFigure(page, id, `${path}?${id}=${state}._end`);
+    const label = figure.getByText(heading, { exact: true });
+    await expect(label).toBeVisible();
+    const box = await label.boundingBox();
+    expect(box.x + box.width).toBeLessThan((await figure.locator(neighbour).boundingBox()).x);
+  });
+}

@@ -91,6 +91,8 @@ export function LineScene({
   const before = isMoving ? change!.earlier : { spots, mover };
   const parts = choreograph(before.spots, spots, measures, [mover, before.mover]);
   const finished = useLanded(spots.filter(({ zone }) => zone === 'shelf').length);
+  // The shelf's heading shares its row with the wait list or the verdict, so a small stage drops its last word.
+  const shelfSuffix = width < (line.list ? 600 : 370) ? '' : ` ${shelf.toLowerCase()}`;
 
   const isHeadInDoubt = held !== undefined && spots.find(isQueued)?.member !== set[0]?.member;
 
@@ -170,7 +172,7 @@ export function LineScene({
         {measures.shelf.isGrown && <PopOrder spots={spots} measures={measures} />}
         {finished > 0 && measures.shelf.rows > 0 && !measures.shelf.isGrown && (
           <Label x={measures.shelf.x - 14} y={measures.shelf.top - 21}>
-            {finished > line.shelf.rows ? `${finished} ${shelf.toLowerCase()}` : shelf}
+            {finished > line.shelf.rows ? `Last ${line.shelf.rows} of ${finished}${shelfSuffix}` : shelf}
           </Label>
         )}
         {exit && !isWorkerOccupied && !isHeadInDoubt && (
