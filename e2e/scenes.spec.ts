@@ -1,5 +1,5 @@
 /** The cast and its scenes, tested through the figures that use them. */
-import { press } from '#course/figures/testing/contract.ts';
+import { flip, option, press } from '#course/figures/testing/contract.ts';
 import type { Locator, Page } from '@playwright/test';
 import { FIGURES, membersOf, openFigure, seekTo, showFigure, snapshotsOf } from './figures.ts';
 import { expect, test } from './fixtures.ts';
@@ -315,3 +315,27 @@ for (const [id, path, state, width, heading, neighbour] of [
     expect(box.x + box.width).toBeLessThan((await figure.locator(neighbour).boundingBox()).x);
   });
 }
+
+test('a paused queue’s worker finishes its job, and then sleeps until the queue resumes', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const figure = await openFigure(page, 'upsert', '/r4-02/upsert-no-duplicates/');
+  const running = figure.locator('[data-job="other job"]');
+  const worker = figure.locator('.cast-worker [data-mood]').last();
+  await press('Boot a server')(figure);
+  await option(flip('Queue paused'))(figure);
+  await expect(figure.locator('.card-status')).toContainText('The queue is paused');
+  await expect(worker).toHaveAttribute('data-mood', 'busy');
+  await expect(running).toHaveCount(1);
+
+  await press('Finish job')(figure);
+  await figure.getByRole('slider', { name: 'now' }).fill('95');
+  await expect(figure.locator('.card-status')).toContainText('is due, but the queue is paused');
+  await expect(worker).toHaveAttribute('data-mood', 'asleep');
+  await expect(running).toHaveCount(0);
+
+  await press('Finish job')(figure);
+  await press('Boot a server')(figure);
+  await expect(figure.locator('[data-goal="duplicate"]')).toHaveAttribute('data-reached');
+  await option(flip('Queue paused'))(figure);
+  await expect(worker).toHaveAttribute('data-mood', 'busy');
+});

@@ -23,11 +23,11 @@ export function onWorker({ aside, floor, job }: Layout): Point & { readonly scal
   return { x: aside.x + aside.width / 2, y: floor * 0.29, scale: job * 1.1 };
 }
 
-/** The worker, which stays busy until the reader lets it finish. */
+/** The worker, which stays busy until the reader lets it finish, even if the queue is paused. */
 export function BusyWorker({ frame: { keys, state }, isNarrow, layout, lost, createdRow }: Props): ReactNode {
   const { upserts } = layout;
   const active = keys.list(MAIL.active);
-  const status = state.isPaused ? 'paused' : state.isIdle ? 'idle' : 'busy';
+  const status = state.isIdle ? (state.isPaused ? 'paused' : 'idle') : 'busy';
   const job = onWorker(layout);
   const scale = isNarrow ? 0.8 : 1.1;
   const feet = { x: job.x, y: job.y + WORKER_SIZE.height * scale };

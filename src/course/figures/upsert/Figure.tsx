@@ -7,13 +7,14 @@ import { upsert, type UpsertActions, type UpsertState } from './scenario.ts';
 
 type Props = PartProps<UpsertState, UpsertActions>;
 
-function Actions({ frame, act }: Props): ReactNode {
+function Actions({ frame: { state }, act }: Props): ReactNode {
   return (
     <>
       <Button main onClick={() => act('boot')}>
         Boot a server
       </Button>
-      <Button disabled={frame.state.isIdle ?? false} onClick={() => act('ask')}>
+      {/* In a paused queue, this is also how a job that has come due reaches the wait list. */}
+      <Button disabled={Boolean(state.isIdle) && !state.isPaused} onClick={() => act('ask')}>
         Finish job
       </Button>
     </>

@@ -30,6 +30,8 @@ test.each([
   ['1.code-hour.boot.clock-45.boot', 'the run survives'],
   ['1.clock-45.ask.boot', 'replaces the 22:00 job instead'],
   ['1.pause-paused.clock-45.ask.boot', 'misses the waiting job and adds another for 22:00'],
+  ['1.pause-paused.pause-running', 'The queue has resumed.'],
+  ['1.pause-paused.clock-45.ask.pause-running', 'and the worker takes another job'],
 ])('%s: %s', (link, sentence) => {
   expect(frameAfter(link).sentence).toContain(sentence);
 });
@@ -138,4 +140,19 @@ test('matches BullMQ on a real server for random actions', async () => {
 test('leaves the worker idle when it finds nothing due, until time passes', () => {
   const links = ['1.clock-33.ask', '1.clock-33.boot.ask', '1.clock-33.boot.ask.boot', '1.clock-33.boot.ask.clock-95'];
   expect(links.map((link) => frameAfter(link).state.isIdle)).toEqual([undefined, true, true, undefined]);
+});
+
+test.each([
+  ['pause-paused', false],
+  ['pause-paused.clock-50.boot', false],
+  ['ask.pause-paused', false],
+  ['pause-paused.ask', true],
+  ['pause-paused.ask.clock-95', true],
+  ['pause-paused.ask.code-hour.boot', true],
+  ['pause-paused.ask.pause-running', false],
+  ['boot.ask.pause-paused', true],
+  ['boot.ask.pause-paused.pause-running', true],
+  ['boot.ask.pause-paused.clock-95.pause-running', false],
+])('a pause lets the running job finish and starts no other: after %s, idle is %s', (actions, isIdle) => {
+  expect(frameAfter(`1.clock-33.${actions}`).state.isIdle ?? false).toBe(isIdle);
 });

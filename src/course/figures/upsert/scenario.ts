@@ -21,7 +21,7 @@ export interface UpsertState {
   /** The schedule declared by the most recent boot. */
   readonly declared: CodeName;
   readonly isPaused: boolean;
-  /** Whether the worker has just found nothing to do. Once time passes, it is busy with another job. */
+  /** Whether the worker has no job. Once time passes, it is busy with another, unless the queue is paused. */
   readonly isIdle?: boolean | undefined;
   /** Oldest first. */
   readonly history: readonly Creation[];
@@ -54,7 +54,7 @@ function boot(context: ActionContext<UpsertState>): Result<UpsertState> {
     state: {
       ...state,
       declared: state.code,
-      isIdle: state.isIdle && run.slot > state.now,
+      isIdle: state.isIdle && (state.isPaused || run.slot > state.now),
       history: [...state.history, booted],
     },
     sentence: describeBoot(booted, state.isPaused),
@@ -127,7 +127,10 @@ function ask(context: ActionContext<UpsertState>): Result<UpsertState> {
   const due = sweep(send, MAIL, now);
   if (isPaused) {
     const moved = due.length === 0 ? 'nothing is due' : `${count(due.length, 'due job')} moved to the wait list`;
-    return { state, sentence: `The queue is paused: ${moved}, and the worker gets no job.` };
+    return {
+      state: { ...state, isIdle: true },
+      sentence: `The queue is paused: ${moved}, and the worker gets no job.`,
+    };
   }
   const taken = takeJob(send, MAIL);
   if (!taken)
@@ -174,7 +177,7 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
         const now = EARLIEST + minutes * MINUTE;
         const due = countDue(send, MAIL, now);
         return {
-          state: { ...state, now, isIdle: undefined },
+          state: { ...state, now, isIdle: state.isPaused ? state.isIdle : undefined },
           sentence: `At ${formatTime(now, 'minute')}, ${due === 0 ? 'no delayed job is due' : `\`digest\` is due, but ${whyWaiting(state)}`}.`,
         };
       },
@@ -196,13 +199,15 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
     },
     pause: {
       params: [oneOf(['paused', 'running'])],
-      run({ state, send }, wanted) {
+      run({ state, prepare, send }, wanted) {
         const isPaused = wanted === 'paused';
         if (isPaused) send('HSET', MAIL.meta, 'paused', 1);
         else send('HDEL', MAIL.meta, 'paused');
+        const hasWork = !isPaused && (countDue(prepare, MAIL, state.now) > 0 || prepare('LLEN', MAIL.wait) !== 0);
+        const resumed = `The queue has resumed${state.isIdle && hasWork ? ', and the worker takes another job' : ''}.`;
         return {
-          state: { ...state, isPaused, isIdle: undefined },
-          sentence: isPaused ? 'The queue is paused, so the worker gets no jobs.' : 'The queue has resumed.',
+          state: { ...state, isPaused, isIdle: hasWork ? undefined : state.isIdle },
+          sentence: isPaused ? 'The queue is paused, so the worker gets no new jobs.' : resumed,
         };
       },
     },
