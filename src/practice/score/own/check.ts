@@ -11,6 +11,7 @@ import { findAgeing, type Ageing } from './ageing.ts';
 import { fillConstants, readConstant } from './constants.ts';
 import { findDoubt, type Doubt } from './doubts.ts';
 import { findFixedTime } from './fixed-time.ts';
+import { hasHiddenKey } from './infer-order.ts';
 import { findPrioritizedDueTime } from './inputs.ts';
 import { findLimits, findOtherUnit, type Limit, type OtherUnit } from './limits.ts';
 import { MAX_VARIABLES, type AskedInput, type Question } from './question.ts';
@@ -52,6 +53,8 @@ export type Answer = Failure | Pass | ({ readonly result: 'invalid'; readonly is
 
 /** How many times harder than a level this tab searches. */
 export const EFFORT = 8;
+const CHECK_EACH_BRANCH =
+  'A condition hides a sort key, so the order can’t be guessed. Check each branch on its own. That doesn’t compare jobs from different branches.';
 
 /** Checks a formula against a question. */
 export function* check(line: Line | Problem, question: Question): Steps<Answer> {
@@ -69,10 +72,12 @@ export function* check(line: Line | Problem, question: Question): Steps<Answer> 
   if (problem) return { result: 'invalid', problem };
   try {
     const { pair, tried } = yield* searchInSteps(formula, ordering, EFFORT);
+    const used = question.inputs.filter(({ name }) => filled.names.includes(name));
+    if (pair && !question.isOrderConfirmed && hasHiddenKey(filled, used, question))
+      return { result: 'invalid', problem: CHECK_EACH_BRANCH, isQuestion: true };
     const doubt = findDoubt(filled, question.inputs);
     const otherUnit = yield* findOtherUnit(filled, question, !pair, EFFORT);
     const limits = yield* findLimits(filled, question, pair, EFFORT);
-    const used = question.inputs.filter(({ name }) => filled.names.includes(name));
     const dueTime = findPrioritizedDueTime(used, question.inferred.keys[0]?.name);
     const searched = { ordering, doubt, otherUnit, limits, dueTime };
     if (!pair)

@@ -1,5 +1,5 @@
 /** Works out which order a formula seems to be meant for, from how far and which way each variable moves the score. */
-import { compile, numberTerm, type Formula } from '../formula/formula.ts';
+import { compile, listTerms, namesIn, numberTerm, type Formula } from '../formula/formula.ts';
 import { isRising, type Ordering } from '../search/ordering.ts';
 import { fillConstants } from './constants.ts';
 import { isPoints, listDelays, toFormulaUnit, type Input } from './inputs.ts';
@@ -11,6 +11,7 @@ export type Order = Pick<Ordering, 'keys' | 'isHighestFirst'>;
 /** Stands in for a constant until the reader gives its value. */
 const LARGE = numberTerm('1e13');
 const STEPS = Array.from({ length: 19 }, (_, power) => 10 ** power);
+const CONDITIONAL = new Set(['?:', '&&', '||']);
 
 const valueAt = (input: Input, offset: number): number => toFormulaUnit(input, Math.min(input.min + offset, input.max));
 
@@ -37,6 +38,13 @@ export function inferOrder(formula: Formula, inputs: readonly Input[]): Order {
     isDescending: isHighestFirst ? weight > 0 : weight < 0,
   }));
   return { keys, isHighestFirst };
+}
+
+/** Whether a key is in a conditional and had no effect in the branch that was sampled, so that its direction is made up. */
+export function hasHiddenKey(filled: Formula, variables: readonly Input[], { keys }: Order): boolean {
+  const conditionals = listTerms(filled.term).filter((part) => 'operator' in part && CONDITIONAL.has(part.operator));
+  const names = new Set(conditionals.flatMap(namesIn).filter((name) => keys.some((key) => key.name === name)));
+  return variables.some(({ name }, index) => names.has(name) && measureWeight(filled, variables, index) === 0);
 }
 
 /** Returns the smallest change that raising one variable makes to the score, or 0 if it makes none. */

@@ -174,3 +174,30 @@ test('prefers the unit that the reader chose to a suggestion’s', () => {
   const units = [{ name: 'timestamp', kind: 'seconds' }];
   expect(judge('points * 4e9 - timestamp', settings, units).result).toBe('failed');
 });
+
+test.each([
+  'opts.delay ? Date.now() + opts.delay : Date.now() - task.priority * 30000',
+  'scheduledAt ? scheduledAt.getTime() : Date.now()',
+  'delay === 0 ? now - priority * 1000 : now + delay',
+  'priority * 1e13 + (runAt || createdAt)',
+  'now - (!delay && priority * 30000)',
+])('asks for each branch of %s on its own, until the order is confirmed', (text) => {
+  expect(judge(text)).toMatchObject({
+    result: 'invalid',
+    isWarning: true,
+    text: expect.stringMatching(/each branch on its own.*doesn’t compare jobs from different branches/),
+  });
+  const question = askQuestion(parseLine(text), NO_SETTINGS);
+  expect(judge(text, chooseOrder(NO_SETTINGS, question, question, true)).result).toBe('invalid');
+  expect(judge(text, chooseOrder(NO_SETTINGS, question, question)).result).toBe('failed');
+});
+
+test.each([
+  ['(vip ? 0 : 1) * 1e6 + now', 'failed'],
+  ['(priority || 5) * 1000 + counter', 'failed'],
+  ['(vip ? 0 : 1) * 1e13 + floor(priority / 100) + now', 'failed'],
+  ['delay > 0 ? now + delay : now', 'solved'],
+  ['runAt ?? createdAt', 'solved'],
+])('judges %s, whose condition hides no sort key', (text, result) => {
+  expect(judge(text).result).toBe(result);
+});
