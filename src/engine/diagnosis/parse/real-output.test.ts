@@ -97,6 +97,35 @@ describe('redis-cli output', () => {
   });
 });
 
+/** Pipes a command into redis-cli. FAKETTY makes it behave as if its output were a terminal. */
+const send = (input, options = [], env = { FAKETTY: '1' }) =>
+  execFileSync(redisCli, ['-s', real.socketPath, ...options], { input, env, encoding: 'utf8' });
+
+describe.each([
+  ['echo', (command, options) => `$ echo "${command}" | redis-cli ${options}`],
+  ['a here-string', (command, options) => `$ redis-cli ${options} <<< '${command}'`],
+])('a command that redis-cli reads from %s', (_, typed) => {
+  test.each(COMMANDS)('has its reply to %s read in every format', async (command, content) => {
+    const expected = content(await real.call(...command.split(' ')));
+    expect(send(command)).toMatch(/^ ?1\) /);
+    for (const options of [[], ['--raw'], ['--csv']])
+      expect(contentOf(`${typed(command, options)}\n${send(command, options)}`)).toEqual(expected);
+    expect(contentOf(`${typed(command, [])} | cat\n${send(command, [], {})}`)).toEqual(expected);
+  });
+
+  test('keeps every JSON member of piped output, and notes when the pipe cuts it', async () => {
+    const jobs = ['{"id":1}', '{"id":2}', '{"id":3}'];
+    await real.pipeline([
+      ['DEL', 'eu|jobs'],
+      ['RPUSH', 'eu|jobs', ...jobs],
+    ]);
+    const command = 'LRANGE eu|jobs 0 -1';
+    const read = (pipe) => readPaste(`${typed(command, [])} | ${pipe}\n${send(command, [], {})}`).replies;
+    expect(read('cat')).toMatchObject([{ content: members(jobs), cut: undefined }]);
+    expect(read('head -3')).toMatchObject([{ content: members(jobs), cut: 'end' }]);
+  });
+});
+
 describe('Node.js console output', () => {
   test('ioredis replies', async () => {
     const delayed = await client.zrange('emq:mail:delayed', 0, -1, 'WITHSCORES');

@@ -51,10 +51,12 @@ function parseRaw(lines: readonly string[], at: number, end: number, isPaired: b
   return { values: [{ kind: 'list', items, line: at }], end: next };
 }
 
-/** Parses output that is known to be raw, from its alternating lines or from the command's options. */
+/** Parses output that is known to be raw, from its alternating lines, its unquoted JSON members or the command's options. */
 export const parseRawOutput: FormatParser = (lines, at, end, command) => {
   if (isRaw(lines, at, end)) return parseRaw(lines, at, end, true);
-  return command?.isRaw && shapeOf(command.words) !== 'fields' ? parseRaw(lines, at, end, false) : undefined;
+  const shape = shapeOf(command?.words ?? []);
+  const areJsonMembers = shape === 'members' && [at, at + 1].every((line) => /^\{".*\}$/.test(lines[line] ?? ''));
+  return areJsonMembers || (command?.isRaw && shape !== 'fields') ? parseRaw(lines, at, end, false) : undefined;
 };
 
 /** The last resort: unmarked lines that follow a command, a lone number, or a column of single words. */
