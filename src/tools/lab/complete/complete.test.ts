@@ -568,6 +568,8 @@ describe('a call that needs an active job’s lock', () => {
     `await job.moveToCompleted('done', token);`,
     `await current?.moveToFailed(new Error('declined'), current.token);`,
     'await job.moveToWait(token);',
+    `await job.moveToCompleted('0', token);`,
+    `await job.moveToFailed(error, '0');\nawait job.moveToWait(token);`,
     'if (await job.moveToWaitingChildren(token)) throw new WaitingChildrenError();',
     'setInterval(() => job.extendLock(token, 30_000), 10_000);',
     'const postpone = (active) => active.moveToDelayed(Date.now(), token);\nawait postpone(job);',
@@ -578,6 +580,24 @@ describe('a call that needs an active job’s lock', () => {
     expect(await explainError(onError.mock.lastCall![0], files)).toContain(
       'only work inside a worker’s handler, so paste the whole `new Worker(…)`',
     );
+  });
+
+  test.each([
+    `await job.moveToFailed(error, '0');`,
+    `await job.moveToCompleted('done', "0", false);`,
+    `await job.moveToDelayed(Date.now() + 45_000, '0');`,
+    `await job.moveToWait('0');`,
+    `const NO_LOCK = '0';\nawait job.moveToFailed(error, NO_LOCK);`,
+  ])('is completed if its token skips the lock, as in %j', (fragment) => {
+    expect(completeProgram(toFiles(fragment))?.additions).toContain('a job');
+  });
+
+  test('cancels an active job with the token that skips the lock', async () => {
+    const { printed } = await completeAndRun(`console.log(job.id);
+await worker.getNextJob('another-token');
+await job.moveToFailed(new Error('cancelled'), '0');
+console.log(await job.getState());`);
+    expect(printed).toContain('failed');
   });
 
   test.each([
