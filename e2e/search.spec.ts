@@ -44,6 +44,7 @@ test('the first result for each of these problems is its explanation', () => {
     'wrong score': '/field-notes/rounded-scores/',
     'wrong kind of value': '/field-notes/keys-in-another-order/',
     pipeline: '/r4-01/zrangebyscore-promotion/#read-and-claim-in-one-lua-script',
+    'zremrangebyscore loses jobs': '/r4-01/zrangebyscore-promotion/#read-and-claim-in-one-lua-script',
     teach: '/teach/',
     tour: '/tour/',
     'unknown backoff strategy error': '/r4-04/exponential-backoff/#why-your-backoff-is-not-working',

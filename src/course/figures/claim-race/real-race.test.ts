@@ -77,3 +77,12 @@ test.each(['pipeline', 'multi'])('two workers that read a job both push it, even
   expect(replies.map(([[, removed]]) => removed).toSorted()).toEqual([0, 1]);
   expect(await real.call('LRANGE', 'wait', '0', '-1')).toEqual(['pay', 'pay']);
 });
+
+test('ZREMRANGEBYSCORE after a read with LIMIT deletes due jobs that were never read', async () => {
+  const [worker] = connections;
+  await worker.flushall();
+  await worker.zadd(KEY, ...[...'abcdefgh'].flatMap((job) => [NOW, job]), NOW + 1, 'later');
+  expect(await worker.zrangebyscore(KEY, '-inf', NOW, 'LIMIT', 0, 3)).toEqual(['a', 'b', 'c']);
+  expect(await worker.zremrangebyscore(KEY, '-inf', NOW)).toBe(8);
+  expect(await worker.zrange(KEY, 0, -1)).toEqual(['later']);
+});
