@@ -56,6 +56,8 @@ export type Term =
       readonly isImplied?: true;
     };
 
+export type Operation = Extract<Term, { kind: 'operation' }>;
+
 export interface Formula {
   /** The expression alone, without an assignment or a comment. */
   readonly text: string;
@@ -101,6 +103,8 @@ export function replaceTerms(term: Term, replace: (part: Term) => Term | undefin
 export function listTerms(term: Term): Term[] {
   return [term, ...(term.kind === 'operation' ? term.operands.flatMap(listTerms) : [])];
 }
+
+export const listOperations = (term: Term): Operation[] => listTerms(term).filter((part) => part.kind === 'operation');
 
 /** Lists the variables that a term uses, in order of first use. */
 export function namesIn(term: Term): string[] {

@@ -1,6 +1,6 @@
 /** Finds arithmetic that the reader's language does differently from the search, which uses doubles throughout. */
 import { code, list } from '#lib/words.ts';
-import { compile, listTerms, namesIn, ROUNDINGS, type Term } from '../formula/formula.ts';
+import { compile, listOperations, namesIn, ROUNDINGS, type Operation, type Term } from '../formula/formula.ts';
 import type { Line } from '../formula/line.ts';
 import { isTime } from '../search/ordering.ts';
 import { toFormulaUnit, type Input } from './inputs.ts';
@@ -20,8 +20,6 @@ interface Context extends Line {
   readonly sample: (part: Term) => number[];
 }
 
-type Operation = Extract<Term, { kind: 'operation' }>;
-
 const MAX_INT = 2 ** 31 - 1;
 /** The largest whole number up to which a 32-bit float is exact. */
 const MAX_EXACT_FLOAT = 2 ** 24;
@@ -29,8 +27,6 @@ const MAX_EXACT_FLOAT = 2 ** 24;
 const PHP_DIGITS = 14;
 /** Offsets into each range. They are not all multiples of 2, 5 or 10, so that a division leaves a remainder. */
 const OFFSETS = [0, 1, 1001, 2002, Infinity];
-
-const listOperations = (term: Term): Operation[] => listTerms(term).filter((part) => part.kind === 'operation');
 
 function listDivisions(part: Term, isRounded = false): Term[] {
   if (part.kind !== 'operation') return [];

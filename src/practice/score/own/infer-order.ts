@@ -1,5 +1,5 @@
 /** Works out which order a formula seems to be meant for, from how far and which way each variable moves the score. */
-import { compile, listTerms, namesIn, numberTerm, type Formula } from '../formula/formula.ts';
+import { compile, listOperations, namesIn, numberTerm, type Formula } from '../formula/formula.ts';
 import { isRising, type Ordering } from '../search/ordering.ts';
 import { fillConstants } from './constants.ts';
 import { isPoints, listDelays, toFormulaUnit, type Input } from './inputs.ts';
@@ -40,9 +40,9 @@ export function inferOrder(formula: Formula, inputs: readonly Input[]): Order {
   return { keys, isHighestFirst };
 }
 
-/** Whether a key is in a conditional and had no effect in the branch that was sampled, so that its direction is made up. */
+/** Whether a key is in a conditional and had no effect in the branch that was sampled, so its direction is arbitrary. */
 export function hasHiddenKey(filled: Formula, variables: readonly Input[], { keys }: Order): boolean {
-  const conditionals = listTerms(filled.term).filter((part) => 'operator' in part && CONDITIONAL.has(part.operator));
+  const conditionals = listOperations(filled.term).filter(({ operator }) => CONDITIONAL.has(operator));
   const names = new Set(conditionals.flatMap(namesIn).filter((name) => keys.some((key) => key.name === name)));
   return variables.some(({ name }, index) => names.has(name) && measureWeight(filled, variables, index) === 0);
 }
