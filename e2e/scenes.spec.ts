@@ -305,7 +305,9 @@ for (const [id, path, state, width, heading, neighbour] of [
   ['smallest-first', '/', '1.run.run.run.run', 320, 'Last 3 of 4', '.speech > p'],
   ['zpopmin-head', '/r4-03/zpopmin/', `1${'.add-0.pop'.repeat(10)}`, 390, 'Last 5 of 10', '.line-platform'],
 ] as const) {
-  test(`${id} says that its list of taken jobs is cut, in words that fit at ${width} px`, async ({ page }) => {
+  test(`${id} says that its list of taken jobs is truncated, in a heading that fits at ${width} px`, async ({
+    page,
+  }) => {
     await page.setViewportSize({ width, height: 664 });
     await page.emulateMedia({ reducedMotion: 'reduce' });
     const figure = await openFigure(page, id, `${path}?${id}=${state}._end`);

@@ -182,17 +182,17 @@ function hintOf(figure: Locator) {
 
 test.describe('the hint on a vertical handle', () => {
   test.beforeEach(async ({ page }) => {
-    // Stop the hint's clock, so that it can't disappear by itself.
     await page.emulateMedia({ reducedMotion: 'reduce' });
     const session = await page.context().newCDPSession(page);
+    // Freeze animations, so that the hint can't time out.
     await session.send('Animation.enable');
     await session.send('Animation.setPlaybackRate', { playbackRate: 0 });
   });
 
-  test('answers a tap on the home page’s first screen, without covering the handle', async ({ page }) => {
+  test('appears after a tap on the home page’s first screen, without covering the handle', async ({ page }) => {
     const figure = await openFigure(page, 'smallest-first', '/');
     await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }));
-    // The window ends too soon for a hint below `invoice`.
+    // A hint below `invoice` would be off screen.
     for (const name of ['Score of password', 'Score of invoice']) {
       const { x, y, width, height } = await figure.getByRole('slider', { name }).boundingBox();
       await page.touchscreen.tap(x + width / 2, y + height / 2);
@@ -211,7 +211,7 @@ test.describe('the hint on a vertical handle', () => {
   test.describe('with a mouse', () => {
     test.use({ hasTouch: false, viewport: { width: 1366, height: 650 } });
 
-    test('answers a click, and goes when a drag starts or a key is pressed', async ({ page }) => {
+    test('appears after a click, and disappears when a drag starts or a key is pressed', async ({ page }) => {
       const { figure, slider } = await openSlider(page, 'smallest-first', '/', 'Score of password');
       for (const dismiss of [() => page.keyboard.press('Escape'), () => page.mouse.down()]) {
         await slider.locator('..').click();
@@ -222,7 +222,7 @@ test.describe('the hint on a vertical handle', () => {
       }
     });
 
-    test('answers a click on an arrow only at the end of its range', async ({ page }) => {
+    test('appears after a click on an arrow only if the value is at its limit', async ({ page }) => {
       const { figure, slider } = await openSlider(
         page,
         'count-or-age',

@@ -6,7 +6,7 @@ let shown: Animation | undefined;
 
 export const hideHint = (): void => shown?.cancel();
 
-/** Briefly shows a hint below a handle, or above it if the drawing or the window ends too soon. */
+/** Briefly shows a hint below a handle, or above it if it would overflow the drawing or the window. */
 export function showHint(handle: Element, text: string): void {
   const drawing = handle.closest<HTMLElement>('.drawing')!;
   const [box, stage] = [handle.getBoundingClientRect(), drawing.getBoundingClientRect()];

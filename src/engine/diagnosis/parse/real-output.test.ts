@@ -105,7 +105,7 @@ describe.each([
   ['echo', (command, options) => `$ echo "${command}" | redis-cli ${options}`],
   ['a here-string', (command, options) => `$ redis-cli ${options} <<< '${command}'`],
 ])('a command that redis-cli reads from %s', (_, typed) => {
-  test.each(COMMANDS)('has its reply to %s read in every format', async (command, content) => {
+  test.each(COMMANDS)('parses the numbered, raw and CSV replies to %s', async (command, content) => {
     const expected = content(await real.call(...command.split(' ')));
     expect(send(command)).toMatch(/^ ?1\) /);
     for (const options of [[], ['--raw'], ['--csv']])
