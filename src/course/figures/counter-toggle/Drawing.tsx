@@ -39,7 +39,7 @@ const SHORT_VERDICTS = { off: 'By name', on: 'In order', refilling: 'Refilling' 
 /**
  * Each job drops from the row of arrivals to the back of the line. With the counter on, a stamp flies to it first, and
  * it stays there. With it off, the job pauses while the names are compared, and then hops over those that sort later.
- * Once the reader has seen both, a flip is one hop to the other order.
+ * Every flip after the first is one hop to the other order, and Play shows it in full.
  */
 export function Drawing(props: DrawingProps<CounterToggleState, CounterToggleActions>): ReactNode {
   const { frame, act, isMidway, width, height, simple } = props;

@@ -41,10 +41,32 @@ test('adds the jobs again one at a time, each with its number', () => {
   expect(moments.map(({ keys }) => keys.string(MAIL.pc))).toEqual([undefined, '1', '1', '2', '2', '3', '3']);
 });
 
-test('leaves enough time to read why the jobs are added again', () => {
-  const [{ sentence, ms }] = new Replay(counterToggle, '1.counter-on').view().moments;
+test('plays the first flip in about 4.3 s, under one caption', () => {
+  const { moments } = new Replay(counterToggle, '1.counter-on').view();
+  expect(moments[0].ms).toBe(1100);
+  expect(moments.reduce((total, { ms }) => total + ms, 0) / 1000).toBeCloseTo(4.3, 1);
+  expect(new Set(sentences('1.counter-on')).size).toBe(1);
+});
+
+test.each(['1.counter-on', '1.counter-on.counter-off'])('leaves time to read why %s empties the queue', (link) => {
+  const { moments } = new Replay(counterToggle, link).view();
+  const [{ sentence }] = moments;
+  const shownFor = moments.filter((moment) => moment.sentence === sentence).reduce((total, { ms }) => total + ms, 0);
   expect(sentence).toContain('added again');
-  expect(ms / sentence.split(' ').length).toBeGreaterThan(220);
+  expect(shownFor / sentence.split(' ').length).toBeGreaterThanOrEqual(220);
+});
+
+test('says that the jobs were added again after a flip, but not before the first', () => {
+  const links = ['', '1.counter-on', '1.counter-on.counter-off'];
+  const verdicts = links.map((link) => new Replay(counterToggle, link).view().frame.sentence);
+  expect(verdicts.map((verdict) => /added again/i.test(verdict))).toEqual([false, true, true]);
+});
+
+test('adds the reader’s own job slowly, with a caption for its number', () => {
+  expect(new Replay(counterToggle, '1.counter-on.add-abc').view().moments).toMatchObject([
+    { sentence: 'Your job arrives 4th.', ms: 700 },
+    { sentence: 'Your job takes number 4, and adds it to its score.', ms: 950 },
+  ]);
 });
 
 test('with the counter off, each job that ties pauses for the comparison before it takes its rank', () => {
@@ -78,15 +100,15 @@ test.each([0, 1, 2, 3, 4])('a job that interrupts the refill at moment %i is num
   ]);
 });
 
-test('plays the first flip in each direction, shows later ones immediately, and plays them again after Reset', () => {
+test('plays the first flip, shows later ones immediately, and plays the first again after Reset', () => {
   const replay = new Replay(counterToggle);
   function flip(counter) {
     replay.act('counter', counter);
     return replay.view().isProcess;
   }
-  expect(['on', 'off', 'on', 'off', 'on'].map(flip)).toEqual([true, true, false, false, false]);
+  expect(['on', 'off', 'on', 'off', 'on'].map(flip)).toEqual([true, false, false, false, false]);
   replay.reset();
-  expect(['on', 'off', 'on'].map(flip)).toEqual([true, true, false]);
+  expect(['on', 'off', 'on'].map(flip)).toEqual([true, false, false]);
 });
 
 test('keeps the moments of a later flip, for the player and for paused links', () => {

@@ -32,10 +32,10 @@ export const INITIAL_JOBS = ['zeta', 'alpha', 'mid'];
 const MAX_JOBS = 5;
 export const MAX_NAME_LENGTH = 12;
 
-/** How long each part of adding a job is shown, in ms. */
-const PACE = { empty: 2600, lineUp: 700, stamp: 950, drop: 750, compare: 1500, overtake: 1100 };
+/** How long each part of adding a job is shown, in ms. In a refill, `brisk` replaces both `stamp` and `drop`. */
+const PACE = { empty: 1100, brisk: 530, lineUp: 700, stamp: 950, drop: 750, compare: 1500, overtake: 1100 };
 const VERDICTS: Readonly<Record<Counter, string>> = {
-  off: 'All the scores are equal, so Redis orders the jobs by name.',
+  off: 'Added again without the counter, the jobs have equal scores, so Redis orders them by name.',
   on: 'Added again with the counter, each job has a higher score than the last, so they keep their order.',
 };
 
@@ -87,15 +87,18 @@ function addWaiting(context: Context, state: CounterToggleState, jobs: readonly 
 function addAll(context: Context, state: CounterToggleState): Result<CounterToggleState> {
   const { counter, arrivals } = state;
   context.send('DEL', MAIL.prioritized, MAIL.pc);
-  const sentence = 'The switch can’t change queued jobs, so they are added again.';
+  const sentence = `The jobs are added again${counter === 'on' ? ', and each takes the next number' : ''}.`;
   context.moment({ state, sentence, ms: PACE.empty });
-  addWaiting(context, state, arrivals);
+  // Numbering is the same for every job, so it needs only one sentence.
+  const brisk: Context = { ...context, moment: (spec) => context.moment({ ...spec, sentence, ms: PACE.brisk }) };
+  addWaiting(counter === 'on' ? brisk : context, state, arrivals);
   return { state, sentence: VERDICTS[counter] };
 }
 
 function start({ send }: Pick<Context, 'send'>): Result<CounterToggleState> {
   for (const id of INITIAL_JOBS) send('ZADD', MAIL.prioritized, prioritizedScore(PRIORITY, 0), id);
-  return { state: { counter: 'off', arrivals: INITIAL_JOBS, flips: 0 }, sentence: VERDICTS.off };
+  const sentence = 'All the scores are equal, so Redis orders the jobs by name.';
+  return { state: { counter: 'off', arrivals: INITIAL_JOBS, flips: 0 }, sentence };
 }
 
 /** Why a job with this name cannot be added, if it cannot. */
@@ -139,8 +142,8 @@ export const counterToggle: Scenario<CounterToggleState, CounterToggleActions> =
   actions: {
     counter: {
       params: [oneOf(['on', 'off'])],
-      // The first flip in each direction tells its story. After that, the reader is comparing the two orders.
-      immediate: ({ flips }) => flips > 2,
+      // The first flip shows the counter at work. After that, the reader is comparing the two orders.
+      immediate: ({ flips }) => flips > 1,
       run: (context, counter) => addAll(context, { ...context.state, counter, flips: context.state.flips + 1 }),
     },
     add: { params: [{ ...oneOf<string>(['Zulu', '10', 'mid']), maxLength: MAX_NAME_LENGTH }], run: add },
