@@ -38,3 +38,11 @@ test('names backup when it opens, and when a new job overtakes it', () => {
   expect(frameAfter('1.enqueue-1').sentence).toContain('overtaking `backup` and 3 other jobs');
   expect(frameAfter('1.change-backup-1.enqueue-1').sentence).toContain('overtaking 3 older jobs');
 });
+
+test('asks for `backup` to run first, because running next after other jobs does not count', () => {
+  const [goal] = ladder.goals;
+  const link = '1.change-backup-1.pop.pop';
+  expect(order(link)[0]).toBe('backup');
+  expect(goal.isReached(frameAfter(link))).toBe(false);
+  expect(goal.text).toContain('`backup` run first');
+});
