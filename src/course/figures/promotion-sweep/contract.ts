@@ -12,7 +12,7 @@ export const gestures: readonly Gesture[] = [
   press('Sweep'),
 ];
 
-export const goals = { drained: '1.backlog-many.sweep.sweep.sweep', missed: '1.bound-first.sweep.sweep' };
+export const goals = { drained: '1.backlog-many.sweep.sweep.sweep', missed: '1.bound-first.sweep.sweep.sweep' };
 
 export const crowded = [
   `.limit-1${'.sweep'.repeat(6)}`,

@@ -74,3 +74,18 @@ test('mid-sweep, each job is delayed, held by the script or waiting', () => {
     [4, 1, 2],
   ]);
 });
+
+test.each([
+  ['bound-first.sweep.sweep', false],
+  ['bound-first.sweep.sweep.sweep', true],
+  ['bound-first.limit-7.sweep', false],
+  ['bound-first.limit-7.sweep.sweep', true],
+  ['limit-4.sweep.bound-first', false],
+  ['limit-4.sweep.bound-first.sweep', true],
+  ['sweep.sweep.bound-first.sweep', false],
+])('ticks “sweep until no job moves” only on an empty sweep that misses a job: %s', (actions, isReached) => {
+  const goal = promotionSweep.goals.find(({ name }) => name === 'missed');
+  const frame = after(`1.${actions}`);
+  expect(goal.isReached(frame)).toBe(isReached);
+  expect(frame.sentence.includes('found nothing, because')).toBe(isReached);
+});

@@ -201,7 +201,8 @@ export const promotionSweep: Scenario<SweepState, SweepActions> = {
           .some(({ score }) => score > boundScore('first', now) && score <= boundScore('last', now)),
       isReached: ({ state: { bound, sweptTotals, batch, missed }, keys }) =>
         bound === 'first' &&
-        sweptTotals.length > 0 &&
+        // The latest sweep added nothing to the total.
+        sweptTotals.at(-1) === (sweptTotals.at(-2) ?? 0) &&
         batch.length === 0 &&
         keys.sortedSet(MAIL.delayed).some(({ member }) => missed.includes(member)),
     },
