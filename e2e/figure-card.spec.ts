@@ -294,6 +294,13 @@ test('starting again brings back the options that a challenge needs', async ({ p
   await expect(figure.locator('[data-goal="all-wait"]')).toHaveAttribute('data-reached');
 });
 
+test('the key to every order of three workers does not say how often a duplicate ran', async ({ page }) => {
+  const address = '/r4-01/zrangebyscore-promotion/?claim-race=1.workers-3.survey';
+  const stage = (await openFigure(page, 'claim-race', address)).locator('[data-stage]');
+  await expect(stage).toContainText('72 of 90 go wrong');
+  await expect(stage).toContainText('× ran more than once');
+});
+
 test('a failover that does damage links to its remedy', async ({ page }) => {
   const figure = await openFigure(page, 'cut-link', '/production/connections/?cut-link=1.end-failover');
   await figure.getByRole('link', { name: /idempotency key/ }).click();

@@ -25,7 +25,11 @@ export function Outcomes({ race }: { readonly race: Race }): ReactNode {
         anchor="start"
         text={`${bad.length} of ${orders.length} go wrong`}
         caption={
-          !hasTiles ? '× ran twice, • ran once' : race.rule === 'script' ? 'jobs claimed' : '○ read, ● ZREM reply'
+          !hasTiles
+            ? '× ran more than once, • ran once'
+            : race.rule === 'script'
+              ? 'jobs claimed'
+              : '○ read, ● ZREM reply'
         }
         tone={bad.length > 0 ? 'lost' : 'success'}
       />

@@ -11,7 +11,7 @@ const RACES = [
   [3, 2],
 ] as const;
 
-/** A table of how many interleavings run a job twice, computed at build time. */
+/** A table of how many interleavings run a job more than once, computed at build time. */
 export function RaceCounts(): ReactNode {
   return (
     <table className="race-table">

@@ -37,10 +37,14 @@ test('a worker that finds nothing reads again, and has no more turns than the ot
   expect(after(`1${turns('AABBB')}`).sentence).toBe('There is no turn left for B.');
 });
 
-test('a survey leaves the current race unchanged', () => {
+test('a survey says “more than once”, because three workers can run a job three times', () => {
+  expect(after(`1.workers-3${turns('ABCABC')}`).sentence).toContain('runs 3 times');
   expect(after('1.workers-3.survey').sentence).toBe(
-    'When workers ignore the reply, a job runs twice in 72 of the 90 possible orders.',
+    'When workers ignore the reply, a job runs more than once in 72 of the 90 possible orders.',
   );
+});
+
+test('a survey leaves the current race unchanged', () => {
   expect(after('1.turn-0.survey').state.race.turns).toHaveLength(1);
 });
 
