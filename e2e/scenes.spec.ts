@@ -212,6 +212,21 @@ test('a dragged score stays under the pointer, and its job overtakes when it is 
   await expect(slider).toBeFocused();
 });
 
+test('a score’s handle shows one double-headed arrow, not a stepper’s two triangles', async ({ page }) => {
+  const figure = await openFigure(page, 'smallest-first', '/');
+  const number = figure.locator('.plinth-label.is-handle b:visible').first();
+  const rowWidths = await number.evaluate((element) => {
+    const corners = getComputedStyle(element, '::after').clipPath.match(/[\d.]+/g);
+    const outline = new Path2D(`M${corners.join(' ')}Z`);
+    const context = document.createElement('canvas').getContext('2d');
+    const columns = Array.from({ length: 100 }, (_, x) => x + 0.5);
+    return [25, 50, 75].map((y) => columns.filter((x) => context.isPointInPath(outline, x, y)).length);
+  });
+  const [head, shaft, otherHead] = rowWidths;
+  expect(shaft).toBeGreaterThan(15);
+  expect(Math.min(head, otherHead)).toBeGreaterThan(2 * shaft);
+});
+
 test('the customer says how long they waited, and the prompt stays until the email is next', async ({ page }) => {
   const figure = await openFigure(page, 'smallest-first', '/');
   await press('Run next job')(figure);
