@@ -333,7 +333,7 @@ for (const [id, path, state, width, heading, neighbour] of [
   });
 }
 
-test('a paused queue’s worker finishes its job, and then sleeps until the queue resumes', async ({ page }) => {
+test('a paused queue’s worker finishes its job, and then only sweeps until the queue resumes', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const figure = await openFigure(page, 'upsert', '/r4-02/upsert-no-duplicates/');
   const running = figure.locator('[data-job="other job"]');
@@ -345,12 +345,12 @@ test('a paused queue’s worker finishes its job, and then sleeps until the queu
   await expect(running).toHaveCount(1);
 
   await press('Finish job')(figure);
+  await expect(figure.getByRole('button', { name: 'Finish job' })).toBeDisabled();
   await figure.getByRole('slider', { name: 'now' }).fill('95');
-  await expect(figure.locator('.card-status')).toContainText('is due, but the queue is paused');
+  await expect(figure.locator('.card-status')).toContainText('moves digest to the wait list');
   await expect(worker).toHaveAttribute('data-mood', 'asleep');
   await expect(running).toHaveCount(0);
 
-  await press('Finish job')(figure);
   await press('Boot a server')(figure);
   await expect(figure.locator('[data-goal="duplicate"]')).toHaveAttribute('data-reached');
   await option(flip('Queue paused'))(figure);

@@ -13,8 +13,7 @@ function Actions({ frame: { state }, act }: Props): ReactNode {
       <Button main onClick={() => act('boot')}>
         Boot a server
       </Button>
-      {/* In a paused queue, this is also how a job that has come due reaches the wait list. */}
-      <Button disabled={Boolean(state.isIdle) && !state.isPaused} onClick={() => act('ask')}>
+      <Button disabled={state.isIdle ?? false} onClick={() => act('ask')}>
         Finish job
       </Button>
     </>

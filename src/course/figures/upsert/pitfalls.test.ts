@@ -1,6 +1,7 @@
 /** Checks the scheduler lessons' warnings, and their fixes, with BullMQ on a real server. */
+import { once } from 'node:events';
 import { Queue, Worker, type RepeatOptions } from 'bullmq';
-import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { HOUR } from '#lib/time.ts';
 import { RealRedis } from '#tests/helpers/real-redis.ts';
 
@@ -57,6 +58,20 @@ test('an upsert loses a cron run that is 25 minutes overdue', async () => {
   await upsertAt('01-05T20:45', HOURLY);
   expect(await upsertAt('01-05T21:25', HOURLY)).toBe('01-05T22:00');
   expect(await queue.count()).toBe(1);
+});
+
+test('an idle worker promotes a due job in a paused queue, so the next upsert adds a second one', async () => {
+  await queue.pause();
+  await upsertAt('01-05T21:03', HOURLY);
+  const idle = new Worker('mail', async () => {}, { ...real.queueOptions, drainDelay: 0.05 });
+  onTestFinished(() => idle.close());
+  await once(idle, 'drained');
+  expect(await queue.getJobCounts('wait', 'delayed')).toEqual({ wait: 0, delayed: 1 });
+
+  vi.setSystemTime('2026-01-05T22:05Z');
+  await expect.poll(() => queue.getWaitingCount(), { timeout: 10_000 }).toBe(1);
+  expect(await upsertAt('01-05T22:05', HOURLY)).toBe('01-05T23:00');
+  expect(await queue.getJobCounts('wait', 'delayed')).toEqual({ wait: 1, delayed: 1 });
 });
 
 test('after ZREM, a pattern cannot be upserted until its slot has passed', async () => {

@@ -1,11 +1,12 @@
 import fc from 'fast-check';
 import { formatTime, HOUR, MINUTE } from '#lib/time.ts';
 import { MAIL } from '#engine/queue/keys.ts';
+import { dueBound } from '#engine/queue/scores.ts';
 import type { Taken } from '#engine/queue/queue.ts';
 import { Replay } from '#engine/replay/index.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Both, nextSlot, START } from '#engine/queue/testing/both.ts';
-import { nextAtMinute, slotOf } from '../shared/data/hours.ts';
+import { FIRST, nextAtMinute, slotOf } from '../shared/data/hours.ts';
 import { CODES, hasLostRun, type CodeName } from '../shared/scenarios/declare-digest.ts';
 import { EARLIEST, upsert } from './scenario.ts';
 
@@ -30,6 +31,9 @@ test.each([
   ['1.code-hour.boot.clock-45.boot', 'the run survives'],
   ['1.clock-45.ask.boot', 'replaces the 22:00 job instead'],
   ['1.pause-paused.clock-45.ask.boot', 'misses the waiting job and adds another for 22:00'],
+  ['1.clock-33.boot.ask.pause-paused.clock-95', 'At 22:05, the idle worker moves `digest` to the wait list'],
+  ['1.clock-33.boot.ask.pause-paused.clock-95.boot', 'misses the waiting job and adds another for 23:00'],
+  ['1.clock-33.boot.pause-paused.clock-95.boot', 'so a run is lost'],
   ['1.pause-paused.pause-running', 'The queue has resumed.'],
   ['1.pause-paused.clock-45.ask.pause-running', 'and the worker takes another job'],
 ])('%s: %s', (link, sentence) => {
@@ -40,6 +44,17 @@ test('deploys four servers six minutes apart', () => {
   expect(frameAfter('1.deploy').state).toEqual(
     frameAfter('1.clock-21.boot.clock-27.boot.clock-33.boot.clock-39.boot').state,
   );
+});
+
+test.each(['deploy', 'deploy._pause-3.boot'])('an idle worker also sweeps a paused queue during %s', (actions) => {
+  const { keys, state } = frameAfter(`1.pause-paused.ask.${actions}`);
+  expect(keys.list(MAIL.wait).map(slotOf)).toEqual([FIRST]);
+  expect(state.history.some(hasLostRun)).toBe(false);
+});
+
+test('offers only the challenge of two pending jobs while an idle worker sweeps a paused queue', () => {
+  const frame = frameAfter('1.pause-paused.ask');
+  expect(upsert.goals!.filter(({ needsReset }) => !needsReset?.(frame))).toMatchObject([{ name: 'duplicate' }]);
 });
 
 test('deploying again and again wins no challenge', () => {
@@ -91,8 +106,15 @@ const move: fc.Arbitrary<string | number> = fc.constantFrom(
   'pause-running',
 );
 
+/** What the application knows on the real side, which never reads the figure's state. */
+interface App {
+  minutes: number;
+  code: CodeName;
+  isIdle: boolean;
+}
+
 /** Runs an action on both servers and returns its link text. */
-async function act(done: string | number, state: { minutes: number; code: CodeName }): Promise<string> {
+async function act(done: string | number, state: App): Promise<string> {
   if (typeof done === 'number') {
     const minutes = Math.min(state.minutes + done, 360);
     await both.advance((minutes - state.minutes) * MINUTE);
@@ -111,21 +133,34 @@ async function act(done: string | number, state: { minutes: number; code: CodeNa
     }
     const { job } = (await both.must('moveToActive', 'token')) as Taken;
     if (job) await both.must('updateJobScheduler', job.id);
+    state.isIdle = !job;
   }
   return done;
+}
+
+/** An idle worker keeps polling a paused queue. Otherwise, it gets another job once time passes or any job is ready. */
+async function runIdleWorker(state: App, hasTimePassed: boolean): Promise<void> {
+  if (await both.call('HEXISTS', MAIL.meta, 'paused')) {
+    expect(((await both.must('moveToActive', 'token')) as Taken).job).toBeUndefined();
+    return;
+  }
+  const due = await both.call('ZCOUNT', MAIL.delayed, '0', String(dueBound(EARLIEST + state.minutes * MINUTE)));
+  state.isIdle = !hasTimePassed && due === 0 && (await both.call('LLEN', MAIL.wait)) === 0;
 }
 
 test('matches BullMQ on a real server for random actions', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(move, { minLength: 4, maxLength: 12 }), async (moves) => {
       await both.reset();
-      const state = { minutes: 15, code: 'full' as CodeName };
+      const state: App = { minutes: 15, code: 'full', isIdle: false };
       await both.advance(EARLIEST + state.minutes * MINUTE - START);
       await act('boot', state);
       let link = '1';
       for (const done of moves) {
         link += `.${await act(done, state)}`;
-        const { keys } = frameAfter(link);
+        if (state.isIdle) await runIdleWorker(state, typeof done === 'number');
+        const { keys, state: drawn } = frameAfter(link);
+        expect(drawn.isIdle ?? false, link).toBe(state.isIdle);
         for (const key of [MAIL.repeat, MAIL.delayed])
           expect(keys.sortedSet(key), link).toEqual(await both.scored(key));
         for (const key of [MAIL.wait, MAIL.active]) {
@@ -133,7 +168,7 @@ test('matches BullMQ on a real server for random actions', async () => {
         }
       }
     }),
-    { numRuns: 40 },
+    { numRuns: 41, examples: [[[18, 'boot', 'ask', 'pause-paused', 62, 'boot']]] },
   );
 });
 

@@ -80,6 +80,9 @@ function describeBoot(booted: Creation, isPaused: boolean): string {
 
 const whyWaiting = ({ isPaused }: UpsertState): string => (isPaused ? 'the queue is paused' : 'the worker is busy');
 
+/** Whether jobs reach the wait list as they come due. An idle worker keeps sweeping, even in a paused queue. */
+const isSweeping = ({ isPaused, isIdle = false }: UpsertState): boolean => isPaused && isIdle;
+
 /** Boots servers `gap` ms apart, with a moment for each boot and for a job that becomes due in between. */
 function bootInTurn(context: ActionContext<UpsertState>, servers: number, gap: number): Result<UpsertState> {
   const { send, moment } = context;
@@ -91,6 +94,7 @@ function bootInTurn(context: ActionContext<UpsertState>, servers: number, gap: n
     const isLoss = booted > 0 && hasLostRun(state.history.at(-1)!);
     moment({ state, sentence, time: state.now, ms: booted === 0 ? 800 : isLoss ? 2400 : 1300 });
     const now = Math.min(state.now + gap, LATEST);
+    if (isSweeping(state)) sweep(shown(context), MAIL, now);
     if (due !== undefined && state.now < due && due < now) {
       countDue(send, MAIL, due);
       moment({
@@ -116,6 +120,19 @@ function deploy(context: ActionContext<UpsertState>): Result<UpsertState> {
   const result = bootInTurn(context, DEPLOY.servers, DEPLOY.gap);
   const culprit = result.state.history.slice(state.history.length).find(hasLostRun);
   return culprit ? { ...result, sentence: describeBoot(culprit, state.isPaused) } : result;
+}
+
+function moveClock(context: ActionContext<UpsertState>, minutes: number): Result<UpsertState> {
+  const { state, send } = context;
+  const now = EARLIEST + minutes * MINUTE;
+  const due = isSweeping(state) ? sweep(shown(context), MAIL, now).length : countDue(send, MAIL, now);
+  const outcome = isSweeping(state)
+    ? 'the idle worker moves `digest` to the wait list, although the queue is paused'
+    : `\`digest\` is due, but ${whyWaiting(state)}`;
+  return {
+    state: { ...state, now, isIdle: state.isPaused ? state.isIdle : undefined },
+    sentence: `At ${formatTime(now, 'minute')}, ${due === 0 ? 'no delayed job is due' : outcome}.`,
+  };
 }
 
 /** The worker finishes its job and fetches another. */
@@ -170,18 +187,7 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
   },
   interrupt: ({ state }, time) => ({ ...state, now: Math.min(time - (time % MINUTE), LATEST) }),
   actions: {
-    clock: {
-      params: [whole(0, MINUTES)],
-      continuous: true,
-      run({ state, send }, minutes) {
-        const now = EARLIEST + minutes * MINUTE;
-        const due = countDue(send, MAIL, now);
-        return {
-          state: { ...state, now, isIdle: state.isPaused ? state.isIdle : undefined },
-          sentence: `At ${formatTime(now, 'minute')}, ${due === 0 ? 'no delayed job is due' : `\`digest\` is due, but ${whyWaiting(state)}`}.`,
-        };
-      },
-    },
+    clock: { params: [whole(0, MINUTES)], continuous: true, run: moveClock },
     boot: { params: [], run: boot },
     ask: { params: [], run: ask },
     // These two have no button, but links replay them.
@@ -218,12 +224,13 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
       text: 'Drag the clock to 21:30, then boot. Is the run still lost?',
       isReached: ({ state }) =>
         state.history.some((booted) => hasLostRun(booted) && booted.time - booted.replaced! >= 30 * MINUTE),
-      needsReset: ({ state }) => state.history.at(-1)!.slot !== FIRST,
+      needsReset: ({ state }) => state.history.at(-1)!.slot !== FIRST || isSweeping(state),
     },
     {
       name: 'survives',
       text: 'Pick an interval in Options. Boot, drag the clock, boot again.',
       isReached: ({ state }) => state.history.some(({ time, slot, replaced }) => slot === replaced && slot < time),
+      needsReset: ({ state }) => isSweeping(state),
     },
     {
       name: 'duplicate',
