@@ -97,6 +97,28 @@ describe('redis-cli output', () => {
   });
 });
 
+describe.each([
+  ['Python’s JSON', '{"id": 7, "task": "send"}'],
+  ['a Sidekiq retry', '{"class":"ReceiptJob","jid":"a1","error_message":"connection refused","retry_count":2}'],
+  ['a JSON array', '["send", 7]'],
+  ['a phrase', 'send the weekly report'],
+])('a raw head that contains a space, as in %s', (_, member) => {
+  test.each([
+    'ZRANGE head 0 0 WITHSCORES',
+    'ZREVRANGE head 0 0 withscores',
+    'ZRANGEBYSCORE head -inf +inf WITHSCORES LIMIT 0 1',
+    'ZPOPMIN head',
+  ])('is one member with its score after %s', async (command) => {
+    await real.pipeline([
+      ['DEL', 'head'],
+      ['ZADD', 'head', '1798696400.5', member],
+    ]);
+    const output = execFileSync(redisCli, ['-s', real.socketPath, ...command.split(' ')], { encoding: 'utf8' });
+    for (const client of ['docker exec redis redis-cli', 'kubectl exec redis-0 -- redis-cli', 'redis-cli --raw'])
+      expect(contentOf(`$ ${client} ${command}\n${output}`)).toEqual(scored([member, '1798696400.5']));
+  });
+});
+
 /** Pipes a command into redis-cli. FAKETTY makes it behave as if its output were a terminal. */
 const send = (input, options = [], env = { FAKETTY: '1' }) =>
   execFileSync(redisCli, ['-s', real.socketPath, ...options], { input, env, encoding: 'utf8' });

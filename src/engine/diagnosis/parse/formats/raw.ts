@@ -17,12 +17,12 @@ const SAMPLE = 40;
 const TRAILER = /^(?:```|\(\d+\.\d+s\)$)/;
 
 /** Whether lines alternate between members and scores, or between a job's fields and values. */
-function isRaw(lines: readonly string[], at: number, end: number): boolean {
+function isRaw(lines: readonly string[], at: number, end: number, hasScores: boolean): boolean {
   const sample = lines.slice(at, Math.min(end, at + SAMPLE));
   while (sample.at(-1)?.trim() === '') sample.pop();
   if (sample.length < 2) return false;
-  // A phrase above a single number is more likely a label than a member.
-  if (sample.length === 2 && /\S\s+\S/.test(sample[0]!)) return false;
+  // A phrase above a single number is more likely a label than a member, unless the command returns scores.
+  if (!hasScores && sample.length === 2 && /\S\s+\S/.test(sample[0]!)) return false;
   // This is a table of counts, although its row could be a number with a decimal comma.
   if (sample[0]!.split(',').filter(countedPart).length > 1) return false;
   const odd = sample.filter((_, index) => index % 2 === 0);
@@ -53,8 +53,10 @@ function parseRaw(lines: readonly string[], at: number, end: number, isPaired: b
 
 /** Parses output that is known to be raw, from its alternating lines, its unquoted JSON members or the command's options. */
 export const parseRawOutput: FormatParser = (lines, at, end, command) => {
-  if (isRaw(lines, at, end)) return parseRaw(lines, at, end, true);
   const shape = shapeOf(command?.words ?? []);
+  // An array that Node or Python printed is the whole reply, so a number below it is not its score.
+  const hasScores = shape === 'scored' && !/^\[[ (]/.test(lines[at]!);
+  if (isRaw(lines, at, end, hasScores)) return parseRaw(lines, at, end, true);
   const areJsonMembers = shape === 'members' && [at, at + 1].every((line) => /^\{".*\}$/.test(lines[line] ?? ''));
   return areJsonMembers || (command?.isRaw && shape !== 'fields') ? parseRaw(lines, at, end, false) : undefined;
 };

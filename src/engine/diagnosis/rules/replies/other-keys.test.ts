@@ -52,6 +52,12 @@ test('reports an overdue Sidekiq retry under its Rails class', () => {
   expect(fix).toContain('Sidekiq process');
 });
 
+test('reports an overdue Sidekiq retry from raw output, although its error contains a space', () => {
+  const job = JSON.stringify({ class: 'ReceiptJob', jid: 'a1', error_message: 'connection refused', retry_count: 2 });
+  const paste = `$ docker exec redis redis-cli ZRANGE retry 0 0 WITHSCORES\n${job}\n${LONG_AGO}\n`;
+  expect(diagnoseText(paste).headline).toContain('`ReceiptJob a1` may be overdue');
+});
+
 test.each([
   ['resque:myapp:queue:mail', 'Resque', '`left` is next'],
   ['{hangfire}:queue:default', 'Hangfire', '`right` is next'],
