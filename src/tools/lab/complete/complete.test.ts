@@ -572,6 +572,8 @@ describe('a call that needs an active job’s lock', () => {
     `await job.moveToFailed(error, '0');\nawait job.moveToWait(token);`,
     'if (await job.moveToWaitingChildren(token)) throw new WaitingChildrenError();',
     'setInterval(() => job.extendLock(token, 30_000), 10_000);',
+    `await job.extendLock('0', 30_000);`,
+    `const NO_LOCK = '0';\nawait job.extendLock(NO_LOCK, 30_000);`,
     'const postpone = (active) => active.moveToDelayed(Date.now(), token);\nawait postpone(job);',
   ])('is refused if the lab would have to invent the job, as in %j', async (fragment) => {
     const files = toFiles(fragment);
