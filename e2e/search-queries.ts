@@ -156,4 +156,10 @@ export const SYMPTOM_QUERIES: Readonly<Record<string, RegExp>> = {
   'configure the interval of attempts': /r4-04/,
   'defaultJobOptions flow attempts': /backoff-never-runs/,
   'Missing lock for job moveToFailed': /completed-by-hand/,
+  'Delay between jobs': /^\S+same-delay/,
+  'wait 5 seconds between jobs': /^\S+same-delay/,
+  'space out jobs': /same-delay/,
+  'all delayed jobs run at the same time': /same-delay/,
+  'delay only applies to the first job': /same-delay/,
+  'Why does my cron job overlap, although it has a jobId?': /why-runs-overlap/,
 };
