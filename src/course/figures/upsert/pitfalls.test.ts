@@ -62,7 +62,8 @@ test('an upsert loses a cron run that is 25 minutes overdue', async () => {
 
 test('an idle worker promotes a due job in a paused queue, so the next upsert adds a second one', async () => {
   await queue.pause();
-  await upsertAt('01-05T21:03', HOURLY);
+  // The worker sleeps until the due time, and changing the mocked clock doesn't wake it, so keep that sleep short.
+  await upsertAt('01-05T21:59:59.950', HOURLY);
   const idle = new Worker('mail', async () => {}, { ...real.queueOptions, drainDelay: 0.05 });
   onTestFinished(() => idle.close());
   await once(idle, 'drained');

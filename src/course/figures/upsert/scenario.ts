@@ -122,6 +122,7 @@ function deploy(context: ActionContext<UpsertState>): Result<UpsertState> {
   return culprit ? { ...result, sentence: describeBoot(culprit, state.isPaused) } : result;
 }
 
+/** Sets the clock to `minutes` after {@link EARLIEST}. */
 function moveClock(context: ActionContext<UpsertState>, minutes: number): Result<UpsertState> {
   const { state, send } = context;
   const now = EARLIEST + minutes * MINUTE;
