@@ -294,7 +294,7 @@ test('starting again brings back the options that a challenge needs', async ({ p
   await expect(figure.locator('[data-goal="all-wait"]')).toHaveAttribute('data-reached');
 });
 
-test('the key to every order of three workers does not say how often a duplicate ran', async ({ page }) => {
+test('the legend of the three-worker race says that a job ran more than once, not twice', async ({ page }) => {
   const address = '/r4-01/zrangebyscore-promotion/?claim-race=1.workers-3.survey';
   const stage = (await openFigure(page, 'claim-race', address)).locator('[data-stage]');
   await expect(stage).toContainText('72 of 90 go wrong');

@@ -17,6 +17,7 @@ export function Outcomes({ race }: { readonly race: Race }): ReactNode {
   const area = { x: MARGIN, y: TOP, width: width - 2 * MARGIN, height: height - TOP - MARGIN };
   const tile = grid(area, isNarrow ? { columns: 2, rows: 3 } : { columns: 3, rows: 2 });
   const hasTiles = orders.length <= MAX_TILES;
+  const tileLegend = race.rule === 'script' ? 'jobs claimed' : '○ read, ● ZREM reply';
   return (
     <>
       <Verdict
@@ -24,13 +25,7 @@ export function Outcomes({ race }: { readonly race: Race }): ReactNode {
         y={MARGIN}
         anchor="start"
         text={`${bad.length} of ${orders.length} go wrong`}
-        caption={
-          !hasTiles
-            ? '× ran more than once, • ran once'
-            : race.rule === 'script'
-              ? 'jobs claimed'
-              : '○ read, ● ZREM reply'
-        }
+        caption={hasTiles ? tileLegend : '× ran more than once, • ran once'}
         tone={bad.length > 0 ? 'lost' : 'success'}
       />
       {hasTiles ? (
