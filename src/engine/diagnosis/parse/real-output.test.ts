@@ -114,8 +114,8 @@ describe.each([
       ['ZADD', 'head', '1798696400.5', member],
     ]);
     const output = execFileSync(redisCli, ['-s', real.socketPath, ...command.split(' ')], { encoding: 'utf8' });
-    for (const client of ['docker exec redis redis-cli', 'kubectl exec redis-0 -- redis-cli', 'redis-cli --raw'])
-      expect(contentOf(`$ ${client} ${command}\n${output}`)).toEqual(scored([member, '1798696400.5']));
+    for (const prefix of ['docker exec redis redis-cli', 'kubectl exec redis-0 -- redis-cli', 'redis-cli --raw'])
+      expect(contentOf(`$ ${prefix} ${command}\n${output}`)).toEqual(scored([member, '1798696400.5']));
   });
 });
 
