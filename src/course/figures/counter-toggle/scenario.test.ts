@@ -48,12 +48,18 @@ test('plays the first flip in about 4.3 s, under one caption', () => {
   expect(new Set(sentences('1.counter-on')).size).toBe(1);
 });
 
-test.each(['1.counter-on', '1.counter-on.counter-off'])('leaves time to read why %s empties the queue', (link) => {
-  const { moments } = new Replay(counterToggle, link).view();
+test('leaves enough time to read that the jobs are added again', () => {
+  const { moments } = new Replay(counterToggle, '1.counter-on').view();
   const [{ sentence }] = moments;
   const shownFor = moments.filter((moment) => moment.sentence === sentence).reduce((total, { ms }) => total + ms, 0);
   expect(sentence).toContain('added again');
-  expect(shownFor / sentence.split(' ').length).toBeGreaterThanOrEqual(220);
+  expect(shownFor / sentence.split(' ').length).toBeGreaterThan(220);
+});
+
+test('with the counter off, opens with a caption that is short enough to read before the first job drops', () => {
+  const [{ sentence, ms }] = new Replay(counterToggle, '1.counter-on.counter-off').view().moments;
+  expect(sentence).toContain('added again');
+  expect(ms / sentence.split(' ').length).toBeGreaterThanOrEqual(220);
 });
 
 test('says that the jobs were added again after a flip, but not before the first', () => {
