@@ -1,5 +1,6 @@
 /** What does and doesn't keep jobs apart, with two workers on a queue that already holds data. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
+import { fireTime } from '#engine/queue/index.ts';
 import { BULLMQ_VERSIONS, LivedInQueue } from '../../helpers/lived-in-queue.ts';
 
 const GAP = 400;
@@ -28,7 +29,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
     const added = [];
     for (const name of NAMES) added.push(await app.queue.add(name, {}, { delay: GAP }));
     for (const { id, timestamp } of added)
-      expect(Math.floor(Number(await app.redis.zscore('bull:mail:delayed', id)) / 4096)).toBe(timestamp + GAP);
+      expect(fireTime(Number(await app.redis.zscore('bull:mail:delayed', id)))).toBe(timestamp + GAP);
 
     const started = startTwoWorkers({ concurrency: 2 });
     await vi.waitFor(() => expect(started.map(({ name }) => name).toSorted()).toEqual(NAMES), PATIENTLY);

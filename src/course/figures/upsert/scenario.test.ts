@@ -106,7 +106,7 @@ const move: fc.Arbitrary<string | number> = fc.constantFrom(
   'pause-running',
 );
 
-/** What the application knows on the real side, which never reads the figure's state. */
+/** The real application's state, tracked independently of the figure's. */
 interface App {
   minutes: number;
   code: CodeName;
@@ -138,7 +138,7 @@ async function act(done: string | number, state: App): Promise<string> {
   return done;
 }
 
-/** An idle worker keeps polling a paused queue. Otherwise, it gets another job once time passes or any job is ready. */
+/** Polls the queue if it is paused. Otherwise, marks the worker as busy once time has passed or a job is ready. */
 async function runIdleWorker(state: App, hasTimePassed: boolean): Promise<void> {
   if (await both.call('HEXISTS', MAIL.meta, 'paused')) {
     expect(((await both.must('moveToActive', 'token')) as Taken).job).toBeUndefined();
@@ -168,6 +168,7 @@ test('matches BullMQ on a real server for random actions', async () => {
         }
       }
     }),
+    // The example, which counts as a run, moves the clock while a paused queue's worker is idle.
     { numRuns: 41, examples: [[[18, 'boot', 'ask', 'pause-paused', 62, 'boot']]] },
   );
 });
