@@ -26,8 +26,11 @@ await new Promise((resolve) => worker.once('failed', resolve));
 await worker.close();
 
 for (const job of await queue.getDelayed()) {
+  if (!job) continue;
   console.log(`${job.name}: attemptsMade is ${job.attemptsMade}`);
-  if (job.attemptsMade > 0) await job.promote();
+  if (job.attemptsMade === 0) continue;
+  // The job may have come due in the meantime.
+  await job.promote().catch((error) => console.warn(job.id, error.message));
 }
 console.log(`ready to run: ${await queue.getWaitingCount()}`);
 // #endregion

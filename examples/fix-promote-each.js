@@ -31,10 +31,8 @@ async function promoteDelayedJobs(queue) {
   for (const id of await queue.getRanges(['delayed'], 0, -1, true)) {
     const job = await queue.getJob(id);
     if (!job || job.repeatJobKey) continue;
-    await job.promote().catch(async (error) => {
-      // The job may have come due in the meantime.
-      if (await job.isDelayed()) throw error;
-    });
+    // The job may have come due in the meantime.
+    await job.promote().catch((error) => console.warn(id, error.message));
   }
 }
 // #endregion

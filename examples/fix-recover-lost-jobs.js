@@ -52,8 +52,19 @@ for (const withFix of [false, true]) {
     for (const id of ids) {
       if ((await queue.getJobState(id)) !== 'unknown') continue;
       const job = await queue.getJob(id);
-      await queue.remove(id);
-      await queue.add(job.name, job.data, { ...job.opts, delay: 0 });
+      if (!job || job.finishedOn) continue;
+
+      // Flows and schedulers need different steps.
+      const children = Object.values(await job.getDependenciesCount());
+      const isInFlow = job.parentKey || children.some((count) => count > 0);
+      if (isInFlow || job.repeatJobKey || (await queue.remove(id)) !== 1) {
+        console.warn(id, 'was not restored');
+        continue;
+      }
+      const { name, data, opts, timestamp, deduplicationId } = job;
+      if (deduplicationId) await queue.removeDeduplicationKey(deduplicationId);
+      // With its old timestamp, the job keeps its original due time.
+      await queue.add(name, data, { ...opts, timestamp });
     }
   }
   console.log('getJobs() finds', (await queue.getJobs()).length);

@@ -62,7 +62,7 @@ for (const option of ['failParentOnFailure', 'ignoreDependencyOnFailure']) {
 
 for (const child of await findBlockingChildren(queue, redis)) {
   console.log(`\nretrying ${child.name}, which was ${child.failedReason}`);
-  await child.retry();
+  await child.retry().catch((error) => console.warn(child.id, error.message));
 }
 await runAll();
 console.log('the stuck ship job:', await stuck.getState());

@@ -34,8 +34,9 @@ await queue.add('pay', { order: 42 }, { jobId: 'order-42' });
 console.log('after adding again:', await queue.getJobState('order-42'));
 
 for (const job of await queue.getFailed(0, 99)) {
+  if (!job) continue;
   console.log(`retrying ${job.id}, which ${job.failedReason}`);
-  await job.retry();
+  await job.retry().catch((error) => console.warn(job.id, error.message));
 }
 const { attemptsStarted } = await completed;
 console.log(`runs: ${attemptsStarted}, charges: ${charges.size}`);

@@ -25,8 +25,13 @@ async function retryFailed(queue, reason, since) {
     if (!isRecent || !reason.test(job.failedReason)) continue;
     const children = Object.values(await job.getDependenciesCount());
     if (job.parentKey || children.some((count) => count > 0)) continue;
-    await job.retry();
-    retried++;
+    try {
+      await job.retry();
+      retried++;
+    } catch (error) {
+      // The job may have been deleted or retried in the meantime.
+      console.warn(id, error.message);
+    }
   }
   return retried;
 }

@@ -97,11 +97,13 @@ async function reschedule(job) {
 }
 
 // Repair the lots that the old code extended.
-for (const job of await queue.getDelayed()) await reschedule(job);
+for (const job of await queue.getDelayed()) {
+  await reschedule(job).catch((error) => console.warn(job.id, error.message));
+}
 `,
     ]),
     explanation:
-      'Keep the deadline as an absolute time, and work out the time remaining whenever you reschedule. That gives the same due time however often you do it, so the repair can run at every start. In production, expect `changeDelay()` to throw for a job that becomes due during the loop.',
+      'Keep the deadline as an absolute time, and work out the time remaining whenever you reschedule. That gives the same due time however often you do it, so the repair can run at every start. `changeDelay()` throws if a job has left `delayed` in the meantime, so the loop should report that job and carry on.',
     harness: { name: 'saleroom.js', source: harness },
     coverage:
       'We crashed your code after its writes while it started and handled requests, kept it down while a lot closed, and sent 160 bids on 40 lots in one millisecond. We didn’t run two copies of it, or keep it down for long in the middle of a bid.',

@@ -131,10 +131,12 @@ export const incident: Incident<readonly Parcel[]> = {
     starter: { name: 'dispatch.js', source: starter },
     solution: patch(starter, [
       'await queue.promoteJobs();',
-      'for (const job of await queue.getDelayed()) await job.promote();',
+      `for (const job of await queue.getDelayed()) {
+    await job.promote().catch((error) => console.warn(job.id, error.message));
+  }`,
     ]),
     explanation:
-      '`job.promote()` puts a job that has a priority into `prioritized`, where more urgent jobs can overtake it. In production, skip jobs that have a `repeatJobKey`, and expect an error for any job that becomes due during the loop.',
+      '`job.promote()` puts a job that has a priority into `prioritized`, where more urgent jobs can overtake it. It throws if a job has left `delayed` in the meantime, so the loop should report that job and carry on. In production, also skip jobs that have a `repeatJobKey`.',
     harness: { name: 'warehouse.js', source: harness },
     coverage:
       'We crashed your code after its writes during orders and releases, and held 120 parcels that were ordered in one millisecond. We didn’t judge the order of the parcels that were already in `wait`, or let a held parcel become due during a release.',

@@ -124,7 +124,8 @@ export const incident: Incident<Report> = {
       [
         starter.slice(starter.indexOf('  // One command'), starter.indexOf('}\n\n// Requests')),
         `  for (const job of await queue.getDelayed()) {
-    if (job.data.campaign === campaign) await job.remove();
+    if (job.data.campaign !== campaign) continue;
+    await job.remove().catch((error) => console.warn(job.id, error.message));
   }
 `,
       ],
