@@ -161,5 +161,10 @@ export const SYMPTOM_QUERIES: Readonly<Record<string, RegExp>> = {
   'space out jobs': /same-delay/,
   'all delayed jobs run at the same time': /same-delay/,
   'delay only applies to the first job': /same-delay/,
+  'schedule job for tomorrow': /specific-date/,
+  'one-time scheduled job': /specific-date/,
+  'delay until date': /specific-date/,
+  'run at timestamp': /specific-date/,
+  'run a job daily at a specific time': /cron-or-interval/,
   'Why does my cron job overlap, although it has a jobId?': /why-runs-overlap/,
 };

@@ -21,8 +21,12 @@ export const ADVICE_TEXT: ReadonlyMap<string, string> = new Map([
   ['shared advice', readFileSync('src/engine/diagnosis/advice.ts', 'utf8')],
 ]);
 
-/** The function that a note shows, exactly as readers copy it. */
+/** The code that a note shows, exactly as readers copy it. */
+export function readCode(note: string): string {
+  return /```js\n(.+?)```/s.exec(ADVICE_TEXT.get(`note ${note}`)!)![1]!;
+}
+
+/** The function that a note shows. */
 export function loadCode(note: string): (...args: unknown[]) => unknown {
-  const [, code] = /```js\n(.+?)```/s.exec(ADVICE_TEXT.get(`note ${note}`)!)!;
-  return runInThisContext(`(${code})`);
+  return runInThisContext(`(${readCode(note)})`);
 }
