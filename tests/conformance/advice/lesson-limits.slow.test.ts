@@ -1,5 +1,6 @@
 /** The limits that the lessons state for their recipes, at sizes and with inputs that their examples don't reach. */
 import { readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { runInThisContext } from 'node:vm';
 import { Queue, Worker } from 'bullmq';
 import { Redis } from 'ioredis';
@@ -109,3 +110,35 @@ test.each([
   const worker = closeAfterTest(new Worker('mail', null, { connection: { path: server.socketPath } }));
   expect((await takeJob(worker))!.name).toBe(first);
 });
+
+test.each([
+  ['front if it has no backoff', undefined, 'retried'],
+  ['back if it has a backoff', 1, 'other'],
+])('a lifo job returns to the %s', async (_, backoff, first) => {
+  const queue = openQueue();
+  await queue.add('other', {});
+  await queue.add('retried', {}, { lifo: true, attempts: 2, backoff });
+  const worker = closeAfterTest(new Worker('mail', null, { connection: { path: server.socketPath } }));
+  await (await takeJob(worker))!.moveToFailed(new Error('timeout'), 'token', false);
+  await sleep(5);
+  expect([(await takeJob(worker))!.name, await queue.getWaitingCount()]).toEqual([first, 1]);
+});
+
+test.each([
+  ['seconds', 61.001, 61.002, 'slower'],
+  ['milliseconds', 61_001, 61_002, 'faster'],
+])(
+  'with lap times in %s, %d and %d, the %s lap wins when the faster was set a year later',
+  async (_, fast, slow, first) => {
+    const seconds = DUE / 1000;
+    await redis.zadd(
+      'laps',
+      'LT',
+      slow * 2 ** 32 + seconds - 365 * 86_400,
+      'slower',
+      fast * 2 ** 32 + seconds,
+      'faster',
+    );
+    expect(await redis.zrange('laps', 0, 0)).toEqual([first]);
+  },
+);

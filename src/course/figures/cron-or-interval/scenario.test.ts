@@ -126,13 +126,16 @@ describe('BullMQ uses the same slots', () => {
       expect(berlinHour(slot!)).toBe(hour);
     });
 
-    test('uses the producer’s time zone for the first run and the worker’s afterwards', async () => {
+    test.each([
+      ['march', '11:00'],
+      ['october', '10:00'],
+    ])('runs in the producer’s time zone, and from the same day in the worker’s: %s', async (change, late) => {
       process.env.TZ = 'Europe/Berlin';
       const slots = await realSlots(
         real,
         { pattern: PATTERNS.digest },
         {
-          from: CHANGES.march,
+          from: CHANGES[change],
           runs: 4,
           lateness() {
             process.env.TZ = 'UTC';
@@ -140,7 +143,8 @@ describe('BullMQ uses the same slots', () => {
           },
         },
       );
-      expect(slots.map(berlinHour)).toEqual(['09:00', '11:00', '11:00', '11:00']);
+      expect(slots.map(berlinHour)).toEqual(['09:00', late, late, late]);
+      expect(new Date(slots[1]).getUTCDate()).toBe(new Date(slots[0]).getUTCDate());
     });
   });
 });
