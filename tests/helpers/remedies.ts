@@ -67,3 +67,15 @@ export async function deleteDelayedJobs(queue: Queue): Promise<void> {
   for (const id of ids) await queue.remove(id);
   if (ids.length > 0) await deleteDelayedJobs(queue);
 }
+
+/** Clearing the backlog in `skip-late-job.mdx`. */
+export async function removeExpiredJobs(
+  queue: Queue,
+  isExpired: (job: Job) => boolean | Promise<boolean>,
+): Promise<void> {
+  for (const job of await queue.getJobs(['waiting', 'prioritized'])) {
+    const children = Object.values(await job.getDependenciesCount());
+    if (job.repeatJobKey || job.parentKey || children.some((count) => count > 0)) continue;
+    if (await isExpired(job)) await queue.remove(job.id!);
+  }
+}

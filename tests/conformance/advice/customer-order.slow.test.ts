@@ -6,6 +6,7 @@ import type { Job, JobsOptions, Processor, Queue, Worker, WorkerOptions } from '
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { BULLMQ_VERSIONS } from '../../helpers/lived-in-queue.ts';
 import { RealRedis } from '../../helpers/real-redis.ts';
+import { takeJob } from './mixed-queue.ts';
 
 const HANDLER = /^async function applyInOrder.*?^}/ms.exec(readFileSync('examples/customer-order.js', 'utf8'))![0];
 const PATIENCE = { timeout: 20_000 };
@@ -123,5 +124,27 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', { timeout: 30_000 }, ({ bullmq
     await (await queue.getJob('1'))!.retry();
     await completed(4);
     expect(applied.ann).toEqual([1, 2]);
+  });
+
+  async function runNext() {
+    const job = await takeJob(workers[0]);
+    if (job) await workers[0].processJob(job, 'token', () => false);
+    return job;
+  }
+
+  test.each([
+    ['use up a limit of 3, so another customer’s job can’t start', 3, []],
+    ['leave room for another customer under a limit of 10', 10, [1]],
+  ])('three polls of an early job %s', async (_, max, bob) => {
+    await queue.setGlobalRateLimit(max, 3_600_000);
+    await add('ann', [2]);
+    startWorker(
+      inOrder(async (job) => apply(job)),
+      { autorun: false },
+    );
+    for (let poll = 0; poll < 3; poll++) await vi.waitUntil(runNext, PATIENCE);
+    await add('bob', [1]);
+    await runNext();
+    expect(applied).toEqual({ ann: [], bob });
   });
 });

@@ -19,7 +19,14 @@ import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { DAY, HOUR, MINUTE } from '#lib/time.ts';
 import { RealRedis } from '../../helpers/real-redis.ts';
 import { loadRecipe } from '../../helpers/recipe.ts';
-import { cancelFlow, deleteDelayedJobs, recreateScheduler, replaceFlow, retryIfReady } from '../../helpers/remedies.ts';
+import {
+  cancelFlow,
+  deleteDelayedJobs,
+  recreateScheduler,
+  removeExpiredJobs,
+  replaceFlow,
+  retryIfReady,
+} from '../../helpers/remedies.ts';
 import { ADVICE_TEXT, loadCode } from './advice-text.ts';
 import { migrateFromBull, migrateFromBullMQ } from './migration-steps.ts';
 import {
@@ -91,7 +98,8 @@ const LOST_JOBS: readonly Advice[] = [
   {
     title: 'an evicted job is removed and added again',
     says: {
-      'note jobs-vanish': '`queue.remove(id)`, then add it again…`queue.removeDeduplicationKey()`',
+      'note jobs-vanish':
+        '`queue.remove(id)` until it returns 1, and only then add the job again…`queue.removeDeduplicationKey()`',
     },
     async follow() {
       await app.add('sync', THROTTLED);
@@ -155,7 +163,8 @@ const LOST_JOBS: readonly Advice[] = [
   {
     title: 'a scheduler moves to a tagged prefix while the old jobs finish',
     says: {
-      'note crossslot': 'keep the old workers…[recreate it]…use the new queue for the last step',
+      'note crossslot':
+        'keep the old workers…remove its startup upsert…[recreate it]…use the new queue for the last step',
       'shared advice': 'Existing jobs and schedulers don’t move',
     },
     async follow() {
@@ -164,6 +173,17 @@ const LOST_JOBS: readonly Advice[] = [
       expect(await tagged.finish()).toEqual({ ...UNDISTURBED, plain: [], flow: [] });
     },
     outcome: { scheduler: [] },
+  },
+  {
+    title: 'a moved scheduler runs in both queues if an old worker still upserts it at startup',
+    says: { 'note crossslot': 'their next restart will bring it back' },
+    async follow() {
+      const tagged = new MixedQueue(server, '{app}');
+      await recreateScheduler(app.queue, 'hourly', {}, tagged.queue);
+      await app.queue.upsertJobScheduler('hourly', HOURLY, TEMPLATE);
+      expect((await tagged.finish()).scheduler).toEqual(UNDISTURBED.scheduler);
+      setClock('00:10');
+    },
   },
 ];
 
@@ -239,6 +259,15 @@ const SCHEDULERS: readonly Advice[] = [
       expect(unwanted).toHaveLength(3);
       for (const { key } of unwanted) await (key === 'copy' ? app.queue : old).removeJobScheduler(key);
     },
+  },
+  {
+    title: 'a listed scheduler is removed by its key, because the entry has no id',
+    says: { 'lesson cheat-sheet': '`getJobSchedulers()` lists the id as `key`' },
+    async follow() {
+      const [{ id, key }] = await app.queue.getJobSchedulers();
+      expect([await app.queue.removeJobScheduler(id), await app.queue.removeJobScheduler(key)]).toEqual([false, true]);
+    },
+    outcome: { scheduler: [] },
   },
   {
     title: 'a waiting run outlives its scheduler',
@@ -715,6 +744,18 @@ const CLEANING: readonly Advice[] = [
     flow: orderFlow({}, DELAYED),
     follow: () => deleteDelayedJobs(app.queue),
     outcome: { plain: ['urgent', 'welcome'] },
+  },
+  {
+    title: 'expired jobs are removed from outside the handler, which spares the flow and the scheduler',
+    says: {
+      'note skip-late-job': '`queue.remove(id)` for each expired job that doesn’t belong to a flow or a scheduler',
+    },
+    schedule: { every: HOUR },
+    async follow() {
+      setClock('00:30');
+      await removeExpiredJobs(app.queue, (job) => loadRecipe('fix-skip-late-job')(job) > 10);
+    },
+    outcome: { plain: ['later'], scheduler: ['00:30', '01:10', '02:10'] },
   },
   {
     title: 'a worker deletes jobs as they complete',

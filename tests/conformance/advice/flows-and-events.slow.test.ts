@@ -108,6 +108,16 @@ async function listen(name = 'mail', options = {}): Promise<QueueEvents> {
   return events;
 }
 
+/** Adds a job, and completes it as soon as `waitUntilFinished()` has found it unfinished. */
+async function completeWhileWaiting(events: QueueEvents, timeout: number) {
+  const job = await app.queue.add('report', {}, urgent('report'));
+  const check = vi.spyOn(job.backend, 'isFinished');
+  const outcome = job.waitUntilFinished(events, timeout).catch(String);
+  await vi.waitFor(() => expect(check).toHaveResolved(), { interval: 1, timeout: 20_000 });
+  await complete();
+  return { outcome };
+}
+
 describe('waitUntilFinished()', () => {
   test.each([
     ['another queue name', 'billing', {}],
@@ -120,6 +130,18 @@ describe('waitUntilFinished()', () => {
     await complete();
     expect(await outcome).toMatch(/timed out before finishing, no finish notification arrived/);
     expect(await job.getState()).toBe('completed');
+  });
+
+  test('misses a job that finishes after a new QueueEvents has connected, but before it reads the stream', async () => {
+    const events = await listen('mail', { autorun: false });
+    const { outcome } = await completeWhileWaiting(events, 500);
+    void events.run();
+    expect(await outcome).toMatch(/timed out/);
+  });
+
+  test('gets a fast job’s result from a QueueEvents that was ready before the job was added', async () => {
+    const { outcome } = await completeWhileWaiting(await listen(), 20_000);
+    expect(await outcome).toBe('sent');
   });
 
   test('leaves the job queued when it times out', async () => {

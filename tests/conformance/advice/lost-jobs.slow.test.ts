@@ -136,4 +136,19 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     await add();
     expect(await runAll()).toEqual(Array.from({ length: runs }, () => ({ name: 'order', data: { n: 1 } })));
   });
+
+  test.each([
+    ['is lost if it is added although remove() returned 0', false, []],
+    ['runs once if it is added after remove() has returned 1', true, [{ name: 'order', data: { n: 1 } }]],
+  ])('an evicted job whose id a worker is holding %s', async (_, waits, runs) => {
+    const add = () => app.queue.add('order', { n: 1 }, { jobId: 'order' });
+    await add();
+    await app.redis.del('bull:mail:order');
+    const empty = await app.startWorker().getNextJob('token', { block: false });
+    expect(await app.queue.remove('order')).toBe(0);
+    if (!waits) await add();
+    await empty.moveToCompleted(null, 'token', false);
+    if (waits && (await app.queue.remove('order')) === 1) await add();
+    expect(await runAll()).toEqual(runs);
+  });
 });

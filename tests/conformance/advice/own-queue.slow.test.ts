@@ -65,6 +65,14 @@ test('keeps equal payloads apart once each has an id, and adds no copy when one 
   expect(await listDue(SECONDS)).toEqual([plain, first, second, 'overdue']);
 });
 
+test('adds a resent member again if a worker has claimed it in the meantime', async () => {
+  const member = JSON.stringify({ jobId: 'a' });
+  const send = () => producer.zadd('jobs', SECONDS, member);
+  expect([await send(), await send()]).toEqual([1, 0]);
+  await worker.zrem('jobs', member);
+  expect(await send()).toBe(1);
+});
+
 /** A time in nanoseconds, as a member’s prefix. */
 const pad = (ms) => `${ms}000000`.padStart(20, '0');
 
@@ -78,6 +86,19 @@ test('finds due jobs by their padded prefix, but not by score, once every score 
   expect(await worker.zrange('padded', '-', `(${pad(NOW)}`, 'BYLEX')).toContain(due);
   await worker.zrem('padded', due);
   expect(await worker.zrange('padded', '-', `(${pad(NOW)}`, 'BYLEX')).toEqual([old]);
+});
+
+test.each([
+  ['revives a claimed job if it ignores the reply to ZREM', () => true, ['claimed', 'queued']],
+  ['moves only the queued job if it requires ZREM to return 1', (reply) => reply === 1, ['queued']],
+])('rescheduling %s', async (_, shouldAdd, names) => {
+  await producer.zadd('padded', 0, `${pad(NOW)}:claimed`, 0, `${pad(NOW)}:queued`);
+  await worker.zrem('padded', `${pad(NOW)}:claimed`);
+  for (const name of ['claimed', 'queued']) {
+    const reply = await producer.zrem('padded', `${pad(NOW)}:${name}`);
+    if (shouldAdd(reply)) await producer.zadd('padded', 0, `${pad(NOW + 1000)}:${name}`);
+  }
+  expect(await worker.zrange('padded', 0, -1)).toEqual(names.map((name) => `${pad(NOW + 1000)}:${name}`));
 });
 
 test('leaves a rescheduled and cancelled job due in the old key until it is removed there too', async () => {

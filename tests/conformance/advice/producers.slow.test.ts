@@ -9,6 +9,7 @@ import { FaultyLink } from '../../helpers/faulty-link.ts';
 import { BULLMQ_VERSIONS, LivedInQueue } from '../../helpers/lived-in-queue.ts';
 import { runProgram } from '../../helpers/run-program.ts';
 import { ADVICE_TEXT, loadCode } from './advice-text.ts';
+import { closeAfterTest } from './mixed-queue.ts';
 
 let app: LivedInQueue, link: FaultyLink;
 beforeAll(async () => {
@@ -52,7 +53,7 @@ describe('the outbox relay', () => {
     return () => sqlite.close();
   });
 
-  test('adds each committed job once, despite a crash and a second relay', async () => {
+  test('adds each committed job once, despite a crash and a second relay, while it is still stored', async () => {
     const changes = await app.changesFrom(async () => {
       await expect(relayOutbox(crashing, app.queue)).rejects.toThrow('crash');
       await Promise.all([relayOutbox(db, app.queue), relayOutbox(db, app.queue)]);
@@ -60,6 +61,23 @@ describe('the outbox relay', () => {
     expect(changes).toEqual({ 'mail:outbox-a': 'new → wait', 'mail:outbox-b': 'new → wait' });
     expect((await app.queue.getJob('outbox-b'))!.data).toEqual({ order: 2 });
     expect((await db.query('SELECT * FROM outbox')).rows).toEqual([]);
+  });
+
+  test.each([
+    ['once with one relay', false, ['outbox-a', 'outbox-b']],
+    ['twice if a second relay has read the same rows', true, ['outbox-a', 'outbox-b', 'outbox-a', 'outbox-b']],
+  ])('runs a job that is deleted on completion %s', async (_, overlaps, ids) => {
+    await app.dropBacklog();
+    const queue = closeAfterTest(new Queue('mail', { ...app.options, defaultJobOptions: { removeOnComplete: true } }));
+    const runs = [];
+    async function relayAndRun(database) {
+      await relayOutbox(database, queue);
+      runs.push(...(await app.runReadyJobs()));
+    }
+    const overtaken = { query: (sql, values) => db.query(sql, values).finally(() => relayAndRun(db)) };
+    await relayAndRun(overlaps ? overtaken : db);
+    await relayAndRun(db);
+    expect(runs.map(({ id }) => id)).toEqual(ids);
   });
 
   test('keeps the rows if Redis rejects the job', async () => {

@@ -218,6 +218,32 @@ describe.concurrent('on real servers', () => {
     expect(await queue.count()).toBe(2);
   });
 
+  test('without a replica, WAIT holds up add() on its own connection, but not on another', async ({ app }) => {
+    const server = await app.server();
+    const client = app.client(server);
+    const [sharing, separate] = [app.queue(client), app.queue(direct(server))];
+    await sharing.add('important', {});
+    const id = await client.client('ID');
+    // With no timeout, it blocks until the test releases it.
+    const replicas = client.wait(1, 0);
+    const blocked = sharing.add('blocked', {});
+    await untilInfo(server, 'blocked_clients:1');
+    await separate.add('ordinary', {});
+    await server.call('CLIENT', 'UNBLOCK', String(id));
+    await blocked;
+    expect(await replicas).toBe(0);
+    expect((await separate.getWaiting()).map(({ name }) => name)).toEqual(['important', 'ordinary', 'blocked']);
+  });
+
+  test('without a replica, a client that calls WAIT after each job adds about one a second', async ({ app }) => {
+    const client = app.client(await app.server());
+    const queue = app.queue(client);
+    const start = Date.now();
+    await Promise.all(['a', 'b', 'c'].map((name) => queue.add(name, {}).then(() => client.wait(1, 1000))));
+    // A busy machine can only make it slower.
+    expect(Date.now() - start).toBeGreaterThan(2900);
+  });
+
   test('reconnectOnError leaves a demoted primary and resends the command', async ({ app }) => {
     const [old, next] = [await app.server(), await app.server()];
     const endpoint = await app.link(old);
