@@ -1,5 +1,6 @@
 /** The player, tested through one figure. figures.spec.ts checks the moments of all of them. */
 import type { Locator } from '@playwright/test';
+import { option, press } from '#course/figures/testing/contract.ts';
 import { expectNoAxeViolations } from './axe.ts';
 import { membersOf, openFigure, seekTo } from './figures.ts';
 import { expect, test, wake } from './fixtures.ts';
@@ -71,6 +72,17 @@ test('three quick presses of Sweep make three sweeps, and nothing else can inter
   await button(figure, 'Start again').click();
   await expect(figure.locator('ol[data-key$="delayed"] > li')).toHaveCount(7);
   await expect(button(figure, 'Sweep')).toBeFocused();
+});
+
+test('with “now × 4096”, Start again only appears after the empty sweep that ticks the challenge', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const figure = await openFigure(page, 'promotion-sweep', LESSON);
+  for (const gesture of [option(press('now × 4096')), press('Sweep'), press('Sweep')]) await gesture(figure);
+  await expect(sentence(figure)).toContainText('Sweep 2 moved 1 job');
+  await expect(button(figure, 'Start again')).toHaveCount(0);
+  await button(figure, 'Sweep').click();
+  await expect(figure.locator('[data-goal="missed"]')).toHaveAttribute('data-reached');
+  await expect(button(figure, 'Start again')).toBeVisible();
 });
 
 test('a reader can pause the clock, move a job, and go on or go back', async ({ page }) => {

@@ -2,7 +2,7 @@ import { Button, Choice, NumberField, Switch } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
 import { Drawing } from './Drawing.tsx';
-import { promotionSweep, type SweepActions, type SweepState } from './scenario.ts';
+import { hasEnded, promotionSweep, type SweepActions, type SweepState } from './scenario.ts';
 
 type Props = PartProps<SweepState, SweepActions>;
 
@@ -55,7 +55,7 @@ export default defineFigure(promotionSweep, {
   scenery: 'line',
   height: { wide: 424, narrow: 380 },
   Drawing,
-  startAgain: ({ state }) => state.batch.length === 0 && state.sweptTotals.length > 0 && ['backlog', state.size],
+  startAgain: ({ state }) => hasEnded(state) && ['backlog', state.size],
   Actions,
   Options,
 });

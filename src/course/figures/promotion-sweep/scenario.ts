@@ -151,6 +151,12 @@ function sweep({ send, prepare, moment, state }: ActionContext<SweepState>): Res
   };
 }
 
+/** Whether sweeping is over. With the mistaken bound, it takes an empty sweep to show which jobs are missed. */
+export function hasEnded({ batch, bound, sweptTotals }: SweepState): boolean {
+  const wasEmpty = sweptTotals.at(-1) === (sweptTotals.at(-2) ?? 0);
+  return batch.length === 0 && (bound === 'first' ? wasEmpty : sweptTotals.length > 0);
+}
+
 /** A backlog of due jobs, drained by sweep after sweep. */
 export const promotionSweep: Scenario<SweepState, SweepActions> = {
   id: 'promotion-sweep',
@@ -199,12 +205,8 @@ export const promotionSweep: Scenario<SweepState, SweepActions> = {
         !keys
           .sortedSet(MAIL.delayed)
           .some(({ score }) => score > boundScore('first', now) && score <= boundScore('last', now)),
-      isReached: ({ state: { bound, sweptTotals, batch, missed }, keys }) =>
-        bound === 'first' &&
-        // The latest sweep added nothing to the total.
-        sweptTotals.at(-1) === (sweptTotals.at(-2) ?? 0) &&
-        batch.length === 0 &&
-        keys.sortedSet(MAIL.delayed).some(({ member }) => missed.includes(member)),
+      isReached: ({ state, keys }) =>
+        hasEnded(state) && keys.sortedSet(MAIL.delayed).some(({ member }) => state.missed.includes(member)),
     },
   ],
 };
