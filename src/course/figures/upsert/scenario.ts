@@ -127,12 +127,13 @@ function moveClock(context: ActionContext<UpsertState>, minutes: number): Result
   const { state, send } = context;
   const now = EARLIEST + minutes * MINUTE;
   const due = isSweeping(state) ? sweep(shown(context), MAIL, now).length : countDue(send, MAIL, now);
+  const time = formatTime(now, 'minute');
   const outcome = isSweeping(state)
-    ? 'the idle worker moves `digest` to the wait list, although the queue is paused'
-    : `\`digest\` is due, but ${whyWaiting(state)}`;
+    ? `By ${time}, the idle worker has moved \`digest\` to the wait list, although the queue is paused.`
+    : `At ${time}, \`digest\` is due, but ${whyWaiting(state)}.`;
   return {
     state: { ...state, now, isIdle: state.isPaused ? state.isIdle : undefined },
-    sentence: `At ${formatTime(now, 'minute')}, ${due === 0 ? 'no delayed job is due' : outcome}.`,
+    sentence: due === 0 ? `At ${time}, no delayed job is due.` : outcome,
   };
 }
 
