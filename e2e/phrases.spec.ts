@@ -1,5 +1,5 @@
 /** How the prose and a figure work together: the dock, job names and the tab order. */
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { expectNoAxeViolations } from './axe.ts';
 import { openFigure } from './figures.ts';
 import { expect, test, withLargeText } from './fixtures.ts';
@@ -56,6 +56,37 @@ test('on a small phone, the dock shows the whole drawing and leaves room for the
   const dock = page.locator('[data-dock]');
   await expect(dock.locator('[data-stage]')).toBeInViewport({ ratio: 0.99 });
   expect((await dock.boundingBox()).y).toBeGreaterThan(150);
+});
+
+/** Scrolls until a phrase's paragraph ends `y` px below the top of the screen, and returns where it settles. */
+const scrollParagraphTo = (phrase: Locator, y: number) =>
+  phrase.evaluate(async (link, target) => {
+    const paragraph = link.closest('p, li');
+    scrollBy({ top: paragraph.getBoundingClientRect().bottom - target, behavior: 'instant' });
+    for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+    return paragraph.getBoundingClientRect().bottom;
+  }, y);
+
+test('a bottom dock closes once its paragraph has scrolled away, without moving the page', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('/r4-03/fifo-within-a-tier/');
+  const phrase = await clickDistantPhrase(page, 'counter-toggle');
+  const dock = page.locator('[data-dock="bottom"]');
+  await expect(dock).toBeVisible();
+  await scrollParagraphTo(phrase, 10);
+  await expect(dock).toBeVisible();
+  expect(Math.abs((await scrollParagraphTo(phrase, -100)) + 100)).toBeLessThan(1);
+  await expect(dock).toHaveCount(0);
+});
+
+test('a side dock stays open after its paragraph has scrolled away', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 800 });
+  await page.goto('/r4-01/promote-one-by-name/');
+  const phrase = await clickDistantPhrase(page, 'promote-one');
+  const dock = page.locator('[data-dock="side"]');
+  await expect(dock).toBeVisible();
+  await scrollParagraphTo(phrase, -100);
+  await expect(dock).toBeVisible();
 });
 
 test('the dock’s buttons close it or go to the figure', async ({ page }) => {

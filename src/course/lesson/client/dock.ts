@@ -15,7 +15,7 @@ export function isDocked(figure: HTMLElement): boolean {
   return figure.contains(current?.view ?? null);
 }
 
-/** Docks the figure until the reader closes it, reaches the figure or leaves the phrase far behind. */
+/** Docks the figure until the reader closes it, reaches the figure or leaves the phrase behind. */
 export function openDock(figure: HTMLElement, phrase: HTMLElement): void {
   closeDock();
   const view = figure.querySelector<HTMLElement>('.card-view');
@@ -39,7 +39,7 @@ export function openDock(figure: HTMLElement, phrase: HTMLElement): void {
   document.addEventListener('focusin', ({ target }) => uncoverFocus(view, target as Element), { signal });
   view.querySelector('[data-dock-close]')!.addEventListener('click', closeDock, { signal });
   view.querySelector('[data-dock-leave]')!.addEventListener('click', () => goToFigure(figure), { signal });
-  addEventListener('scroll', () => isNoLongerNeeded(slot, phrase) && closeDock(), { signal, passive: true });
+  addEventListener('scroll', () => isNoLongerNeeded(view, phrase) && closeDock(), { signal, passive: true });
   current = { view, phrase, stop: () => listeners.abort() };
 }
 
@@ -57,9 +57,11 @@ export function closeDock(): void {
   if (hadFocus) phrase.focus({ preventScroll: true });
 }
 
+const paragraphBox = (phrase: HTMLElement): DOMRect => (phrase.closest('p, li, td') ?? phrase).getBoundingClientRect();
+
 function placeDock(view: HTMLElement, figure: HTMLElement, phrase: HTMLElement): void {
   const { clientWidth } = document.documentElement;
-  const textEnd = (phrase.closest('p, li, td') ?? phrase).getBoundingClientRect().right;
+  const textEnd = paragraphBox(phrase).right;
   const room = clientWidth - textEnd - 2 * GAP;
   const isBeside = room >= MIN_SIDE_WIDTH;
   // Keeping the figure's own width, where it fits, avoids laying the drawing out again.
@@ -98,8 +100,10 @@ function uncoverFocus(view: HTMLElement, element: Element): void {
   if (a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom) closeDock();
 }
 
-function isNoLongerNeeded(slot: HTMLElement, phrase: HTMLElement): boolean {
-  const { top, bottom } = slot.getBoundingClientRect();
+function isNoLongerNeeded(view: HTMLElement, phrase: HTMLElement): boolean {
+  // A bottom dock would cover the text that the reader has moved on to.
+  if (view.dataset.dock === 'bottom' && paragraphBox(phrase).bottom < 0) return true;
+  const { top, bottom } = view.parentElement!.getBoundingClientRect();
   const visible = Math.min(bottom, innerHeight) - Math.max(top, 0);
   const distance = phrase.getBoundingClientRect().top;
   const isPhraseOnScreen = distance >= 0 && distance < innerHeight;
