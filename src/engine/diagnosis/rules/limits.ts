@@ -79,7 +79,7 @@ export function rateLimitReached(queue: QueueFacts): Finding | undefined {
         ...describeBacklog(queue),
         !rateLimit && 'Only workers with a `limiter` option obey this limit.',
       ],
-      fix: 'If a service asked for this pause, let it expire. If it keeps happening, lower the global rate limit with `queue.setGlobalRateLimit()`, or the workers’ `limiter.max` if the queue has no global limit. Only if the duration is a mistake, such as a timestamp, call `queue.removeRateLimitKey()`.',
+      fix: 'If a service asked for this pause, let it expire. If it keeps happening, lower the global rate limit with `queue.setGlobalRateLimit()`, keeping the same duration. If the queue has no global limit, lower the workers’ `limiter.max` instead. Only if the length of the pause is a mistake, such as a timestamp, call `queue.removeRateLimitKey()`.',
       lesson: LESSONS.rateLimit,
     };
   }
