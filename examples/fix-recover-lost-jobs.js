@@ -54,11 +54,14 @@ for (const withFix of [false, true]) {
       const job = await queue.getJob(id);
       if (!job || job.finishedOn) continue;
 
-      // Flows and schedulers need different steps.
       const children = Object.values(await job.getDependenciesCount());
-      const isInFlow = job.parentKey || children.some((count) => count > 0);
-      if (isInFlow || job.repeatJobKey || (await queue.remove(id)) !== 1) {
-        console.warn(id, 'was not restored');
+      const isInFlow = job.parentKey || children.some(Boolean);
+      if (isInFlow || job.repeatJobKey) {
+        console.warn(id, 'needs the steps for a flow or a scheduler');
+        continue;
+      }
+      if ((await queue.remove(id)) === 0) {
+        console.warn(id, 'is held by a worker');
         continue;
       }
       const { name, data, opts, timestamp, deduplicationId } = job;
