@@ -99,7 +99,7 @@ const LOST_JOBS: readonly Advice[] = [
     title: 'an evicted job is removed and added again',
     says: {
       'note jobs-vanish':
-        '`queue.remove(id)` until it returns 1, and only then add the job again…`queue.removeDeduplicationKey()`',
+        '`queue.remove(id)`, then add the job again only if that returned 1…`queue.removeDeduplicationKey()`',
     },
     async follow() {
       await app.add('sync', THROTTLED);
@@ -164,7 +164,7 @@ const LOST_JOBS: readonly Advice[] = [
     title: 'a scheduler moves to a tagged prefix while the old jobs finish',
     says: {
       'note crossslot':
-        'keep the old workers…remove its startup upsert…[recreate it]…use the new queue for the last step',
+        'keep the old workers…without its startup upsert…[recreate it]…use the new queue for the last step',
       'shared advice': 'Existing jobs and schedulers don’t move',
     },
     async follow() {

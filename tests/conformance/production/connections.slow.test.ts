@@ -239,7 +239,7 @@ describe.concurrent('on real servers', () => {
     const client = app.client(await app.server());
     const queue = app.queue(client);
     const start = Date.now();
-    await Promise.all(['a', 'b', 'c'].map((name) => queue.add(name, {}).then(() => client.wait(1, 1000))));
+    for (const name of ['a', 'b', 'c']) await queue.add(name, {}).then(() => client.wait(1, 1000));
     // A busy machine can only make it slower.
     expect(Date.now() - start).toBeGreaterThan(2900);
   });
