@@ -347,7 +347,7 @@ test('a paused queue’s worker finishes its job, and then only sweeps until the
   await press('Finish job')(figure);
   await expect(figure.getByRole('button', { name: 'Finish job' })).toBeDisabled();
   await figure.getByRole('slider', { name: 'now' }).fill('95');
-  await expect(figure.locator('.card-status')).toContainText('moves digest to the wait list');
+  await expect(figure.locator('.card-status')).toContainText('has moved digest to the wait list');
   await expect(worker).toHaveAttribute('data-mood', 'asleep');
   await expect(running).toHaveCount(0);
 
