@@ -62,6 +62,10 @@ test('serves a lesson with a working figure', async ({ page }) => {
   expect(headers.get('content-encoding')).toBe('gzip');
   const markdown = await fetch(`${url}index.md`, { headers: { 'accept-encoding': 'br, gzip' } });
   expect(markdown.headers.get('content-encoding')).toBe('gzip');
+  const lab = readdirSync('dist/_astro').find((name) => /^lab-worker\..+\.js$/.test(name));
+  const script = await fetch(new URL(`/_astro/${lab}`, url), { headers: { 'accept-encoding': 'br, gzip' } });
+  expect(script.headers.get('content-encoding')).toBe('gzip');
+  expect(await script.text()).toBe(readFileSync(`dist/_astro/${lab}`, 'utf8'));
   await page.goto(url);
   const figure = page.locator('figure[data-figure]').first();
   await wake(figure);

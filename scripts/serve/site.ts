@@ -144,7 +144,7 @@ function indexResources(files: ReadonlyMap<string, Buffer>, base: string, policy
     const bodies: Partial<Record<Coding, Body>> = {};
     for (const coding of CODINGS) {
       let encoded = files.get(path + SUFFIXES[coding]);
-      // The package leaves out the gzip copies, which are quick to make again, and keeps Brotli only for scripts and styles.
+      // The package leaves out the gzip copies, which are quick to make again, and keeps Brotli only for page assets.
       if (coding === 'gzip' && isCompressed && /^text|json|svg/.test(type)) encoded ??= gzipSync(files.get(path)!);
       if (encoded)
         bodies[coding] = { bytes: encoded, etag: `"${createHash('sha1').update(encoded).digest('base64url')}"` };
