@@ -12,10 +12,14 @@ export function loadRecipe(example: string): (...args: unknown[]) => unknown {
   return runInThisContext(`'use strict'; (${readRecipe(example)})`);
 }
 
-/** Evaluates one of a program's top-level functions on its own. */
-export function loadFunction(source: string, name: string): (...args: unknown[]) => unknown {
+/** Evaluates one of a program's top-level functions, with the given variables in scope. */
+export function loadFunction(
+  source: string,
+  name: string,
+  variables: Readonly<Record<string, unknown>> = {},
+): (...args: unknown[]) => unknown {
   const [code] = new RegExp(`^(?:async )?function ${name}\\(.+?^}`, 'ms').exec(source)!;
-  return runInThisContext(`(${code})`);
+  return runInThisContext(`({ ${Object.keys(variables)} }) => ${code}`)(variables);
 }
 
 /** Runs only the `if (withFix)` block of a file in `examples/`, on another queue. */

@@ -1,14 +1,14 @@
 /** What keeps one customer's jobs in order, and what does not. */
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { compileFunction } from 'node:vm';
 import type { Job, JobsOptions, Processor, Queue, Worker, WorkerOptions } from 'bullmq';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { BULLMQ_VERSIONS } from '../../helpers/lived-in-queue.ts';
 import { RealRedis } from '../../helpers/real-redis.ts';
+import { loadFunction } from '../../helpers/recipe.ts';
 import { takeJob } from './mixed-queue.ts';
 
-const HANDLER = /^async function applyInOrder.*?^}/ms.exec(readFileSync('examples/customer-order.js', 'utf8'))![0];
+const EXAMPLE = readFileSync('examples/customer-order.js', 'utf8');
 const PATIENCE = { timeout: 20_000 };
 
 describe.each(BULLMQ_VERSIONS)('BullMQ $version', { timeout: 30_000 }, ({ bullmq }) => {
@@ -45,11 +45,11 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', { timeout: 30_000 }, ({ bullmq
   };
   /** The example's own handler, around another change. */
   const inOrder = (applyChange: (job: Job) => Promise<void>): Processor =>
-    compileFunction(`return ${HANDLER}`, ['DelayedError', 'lastApplied', 'applyChange'])(
-      bullmq.DelayedError,
-      async (customer: string) => applied[customer]!.at(-1) ?? 0,
+    loadFunction(EXAMPLE, 'applyInOrder', {
+      DelayedError: bullmq.DelayedError,
+      lastApplied: async (customer: string) => applied[customer]!.at(-1) ?? 0,
       applyChange,
-    );
+    });
 
   test('with a concurrency of 2, a job can finish before one that started earlier', async () => {
     await add('ann', [1, 2]);
