@@ -58,6 +58,31 @@ test('on a small phone, the dock shows the whole drawing and leaves room for the
   expect((await dock.boundingBox()).y).toBeGreaterThan(150);
 });
 
+/** Docks a phrase's figure, and measures the space above the phrase and between its paragraph and the dock. */
+async function measureDockedText(page: Page) {
+  await page.goto(LESSON);
+  const phrase = await clickDistantPhrase(page);
+  const dock = await page.locator('[data-dock="bottom"]').boundingBox();
+  const paragraphEnd = await phrase.evaluate((link) => link.closest('p').getBoundingClientRect().bottom);
+  return { above: (await phrase.boundingBox()).y, below: dock.y - paragraphEnd };
+}
+
+test('a bottom dock leaves the rest of the paragraph visible', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const { above, below } = await measureDockedText(page);
+  expect(above).toBeGreaterThan(0);
+  expect(below).toBeGreaterThan(0);
+});
+
+test('a bottom dock moves the phrase to the top if the rest of its paragraph does not fit', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 500 });
+  const { above, below } = await measureDockedText(page);
+  expect(below).toBeLessThan(0);
+  expect(above).toBeGreaterThan(0);
+  expect(above).toBeLessThan(20);
+  await expect(page.getByRole('banner')).not.toBeInViewport({ ratio: 0.1 });
+});
+
 /** Scrolls until a phrase's paragraph ends `y` px below the top of the screen, and returns where it settles. */
 const scrollParagraphTo = (phrase: Locator, y: number) =>
   phrase.evaluate(async (link, target) => {

@@ -27,7 +27,7 @@ export function openDock(figure: HTMLElement, phrase: HTMLElement): void {
   placeDock(view, figure, phrase);
   view.showPopover();
   shrinkToFit(view);
-  uncover(view, phrase);
+  uncover(view, phrase, paragraphBox(phrase).bottom);
 
   const listeners = new AbortController();
   const { signal } = listeners;
@@ -82,14 +82,15 @@ function shrinkToFit(view: HTMLElement): void {
   view.style.setProperty('--dock-saving', `${(scale - 1) * offsetHeight}px`);
 }
 
-/** Scrolls an element out from under a bottom dock. */
-function uncover(view: HTMLElement, element: Element): void {
+/** Scrolls an element out from under a bottom dock, with as much as fits of the text down to `textBottom`, in px. */
+function uncover(view: HTMLElement, element: Element, textBottom = 0): void {
   if (view.dataset.dock !== 'bottom') return;
   const { style } = document.documentElement;
   // Lets the end of the page scroll clear of the dock.
   style.paddingBottom = style.scrollPaddingBottom = `${view.offsetHeight}px`;
   const { top, bottom } = element.getBoundingClientRect();
-  const overlap = bottom + GAP - view.getBoundingClientRect().top;
+  const limit = view.getBoundingClientRect().top - GAP;
+  const overlap = Math.max(bottom - limit, Math.min(textBottom - limit, top - GAP));
   if (overlap > 0) scrollBy({ top: Math.min(overlap, top), behavior: 'instant' });
 }
 
