@@ -304,6 +304,41 @@ test('completes TypeScript with a typed catch clause', async () => {
   expect(completed).toHaveLength(1);
 });
 
+describe('a stand-in for getTime()', () => {
+  test.each([
+    'const delay = end.getTime() + 300_000 - Date.now();',
+    'const due = auction.end.getTime(); const delay = due + 300_000 - Date.now();',
+    'const due = end.getTime(); const delay = due - Date.now() + 300_000;',
+    'const due = () => end?.getTime(); const delay = due() + 300_000 - Date.now();',
+    'const delay = (await clock.getTime()) + 300_000 - Date.now();',
+    `import { getTime } from 'date-fns';\nconst delay = getTime(end) + 300_000 - Date.now();`,
+  ])('returns a timestamp in %j', async (code) => {
+    const { printed } = await completeAndRun(`${code}\nconsole.log((await queue.add('close', {}, { delay })).delay);`);
+    expect(Number(printed[0])).toBeCloseTo(305_000, -2);
+  });
+
+  test.each([
+    'const { zone } = clock.getTime(); console.log(zone.trim());',
+    'const [zone] = clock.getTime(); console.log(zone.trim());',
+    'const zone = clock.getTime(); console.log(zone.trim());',
+    'clock.getTime().then((zone) => console.log(zone));',
+  ])('returns what the code needs when it is not a date’s method: %j', async (code) => {
+    const { printed } = await completeAndRun(`${code}\nawait queue.add('close', {});`);
+    expect(printed).toContainEqual(expect.stringMatching(/^zone/));
+  });
+});
+
+test.each([
+  ['', 'expect'],
+  [`import { expect } from 'vitest';`, 'expect'],
+  [`import chai from 'chai';\nconst { expect } = chai;`, 'chai'],
+  ['setUp(a, b, c, d);', 'expect'],
+  ['const expect = (value) => ({ toBe: (wanted) => assert.equal(value, wanted) });', undefined],
+])('warns that an assertion checks nothing only if its library has a stand-in, given %j', (code, name) => {
+  const { caveat } = completeProgram(toFiles(`${code}\nexpect(await queue.getWaitingCount()).toBe(99);`))!;
+  expect(/The stand-in for `(\w+)` checks nothing/.exec(caveat!)?.[1]).toBe(name);
+});
+
 describe('a client that is named like the class', () => {
   test.each([
     [`await IORedis.zadd('s', 1, 'a');`, ['zadd 1']],

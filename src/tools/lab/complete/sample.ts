@@ -57,7 +57,11 @@ function plainValue(name: string, path: string, { type, alias, comparisons }: Sh
   return value ?? toLiteral(`${toKebabCase(name).replace(/-id$/, '')}-1`);
 }
 
+const canBeNumber = ({ properties, item, tuple, type, isPromise }: Shape): boolean =>
+  properties.size === 0 && !item && !tuple && !isPromise && type !== 'string';
+
 function sampleFunction(path: string, name: string, result: Shape, wait: string): string {
+  if (name === 'getTime' && canBeNumber(result)) return '() => Date.now() + 5000';
   const returned = result.isRead ? sampleValue(result.alias ?? name, result, wait, `${path}()`) : undefined;
   if (!result.isAwaited && returned) return `() => ${returned.startsWith('{') ? `(${returned})` : returned}`;
   const log = `console.log(${toLiteral(`called ${path}()`)})`;

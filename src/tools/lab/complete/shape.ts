@@ -19,6 +19,7 @@ export interface Shape {
   type?: 'number' | 'string' | 'boolean' | 'object';
   isClass?: boolean;
   isAwaited?: boolean;
+  isPromise?: boolean;
   isRead?: boolean;
 }
 
@@ -68,7 +69,7 @@ export function inferShape(uses: readonly AnyNode[], patterns: readonly AnyNode[
     const first = isFunction(callback) ? callback.params[key === 'reduce' ? 1 : 0] : undefined;
     if (key === undefined) shape.type ??= 'object';
     else if (call && /^(?:then|catch|finally)$/.test(key)) {
-      shape.isAwaited = true;
+      shape.isAwaited = shape.isPromise = true;
       if (key === 'then') bind(first, shape, depth);
     } else if (call && ARRAY_METHOD.test(key) && (isFunction(callback) || /^(?:join|push|entries)$/.test(key))) {
       bind(first, (shape.item ??= createShape()), depth);

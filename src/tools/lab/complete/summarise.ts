@@ -8,7 +8,9 @@ const shorten = (names: readonly string[]): readonly string[] =>
 export function describeGuesses(guesses: readonly string[]): string | undefined {
   if (guesses.length === 0) return undefined;
   const names = list(shorten([...new Set(guesses)].map(code)));
-  return `The lab cannot see the real ${names}, so it guesses values and uses default options. Your own code may behave differently.`;
+  const assertion = guesses.find((name) => name === 'expect' || name === 'chai');
+  const warning = assertion ? ` The stand-in for ${code(assertion)} checks nothing, so a false assertion passes.` : '';
+  return `The lab cannot see the real ${names}, so it guesses values and uses default options. Your own code may behave differently.${warning}`;
 }
 
 /** Joins phrases of one kind, so that "a worker for `a`" and "a worker for `b`" become "workers for `a` and `b`". */
