@@ -2,99 +2,16 @@ import { LINKS, simulation, type Link } from '#course/figures/cut-link/simulatio
 import { simulate } from '#course/figures/shared/scenarios/lab-simulation.ts';
 import type { Fault } from '#engine/runtime/run-spec.ts';
 import { runSource } from '#engine/runtime/testing/run-source.ts';
-import { Queue, Worker, type QueueOptions, type RedisOptions, type WorkerOptions } from 'bullmq';
+import type { RedisOptions } from 'bullmq';
 import { Redis } from 'ioredis';
 import { connect } from 'node:net';
 import { dirname } from 'node:path';
 import { text as readText } from 'node:stream/consumers';
-import { beforeAll, describe, expect, test as base, vi } from 'vitest';
-import { FaultyLink } from '../../helpers/faulty-link.ts';
+import { beforeAll, describe, expect } from 'vitest';
+import { crash, direct, test, through, until, untilInfo, untilReplicated } from '../../helpers/deployment.ts';
 import { startCluster } from '../../helpers/real-cluster.ts';
-import { RealRedis } from '../../helpers/real-redis.ts';
 
 const HOUR = 3_600_000;
-const until = (condition: () => unknown): Promise<unknown> =>
-  vi.waitUntil(condition, { timeout: 40_000, interval: 20 });
-const direct = (server: RealRedis): { path: string } => ({ path: server.socketPath });
-const through = (link: FaultyLink): RedisOptions => ({
-  ...link.address,
-  retryStrategy: () => 50,
-  disconnectTimeout: 50,
-});
-const untilInfo = (server: RealRedis, text: string): Promise<unknown> =>
-  until(async () => String(await server.call('INFO', 'all')).includes(text));
-
-async function crash(server: RealRedis): Promise<void> {
-  const [, pid] = /process_id:(\d+)/.exec(String(await server.call('INFO', 'server')))!;
-  process.kill(Number(pid), 'SIGKILL');
-  await server.died.catch(() => {});
-}
-
-async function untilReplicated(primary: RealRedis, replica: RealRedis): Promise<void> {
-  const count = String(await primary.call('INCR', 'checkpoint'));
-  await until(async () => (await replica.call('GET', 'checkpoint')) === count);
-}
-
-/** Starts one test's servers and clients, and closes them in reverse order. */
-class Deployment {
-  readonly ran: string[] = [];
-  readonly errors: string[] = [];
-  readonly #cleanups: (() => unknown)[] = [];
-
-  own<T>(resource: T, close: (resource: T) => unknown): T {
-    this.#cleanups.unshift(() => close(resource));
-    return resource;
-  }
-
-  async server(...settings: string[]): Promise<RealRedis> {
-    return this.own(await RealRedis.start(null, '--repl-diskless-sync', 'no', ...settings), (server) => server.stop());
-  }
-
-  async link(server: RealRedis): Promise<FaultyLink> {
-    return this.own(await FaultyLink.start(server.socketPath), (link) => link.stop());
-  }
-
-  async replicatedPair(): Promise<{ primary: RealRedis; replica: RealRedis; link: FaultyLink }> {
-    const primary = await this.server();
-    const link = await this.link(primary);
-    const replica = await this.server('--replicaof', link.address.host, String(link.address.port));
-    await untilReplicated(primary, replica);
-    return { primary, replica, link };
-  }
-
-  client(server: RealRedis): Redis {
-    return this.own(new Redis(server.socketPath), (client) => client.disconnect());
-  }
-
-  queue(connection: QueueOptions['connection'], name = 'mail'): Queue {
-    const queue = new Queue(name, { connection }).on('error', ({ message }) => this.errors.push(message));
-    return this.own(queue, () => queue.close());
-  }
-
-  worker(connection: WorkerOptions['connection'], options: Partial<WorkerOptions> = {}, name = 'mail'): Worker {
-    const worker = new Worker(name, async (job) => void this.ran.push(job.name), {
-      connection,
-      drainDelay: 0.2,
-      runRetryDelay: 50,
-      ...options,
-    });
-    worker.on('error', ({ message }) => this.errors.push(message));
-    return this.own(worker, () => worker.close(true));
-  }
-
-  async close(): Promise<void> {
-    for (const cleanup of this.#cleanups) await cleanup();
-  }
-}
-
-const test = base.extend<{ app: Deployment }>({
-  // oxlint-disable-next-line no-empty-pattern -- Vitest reads a fixture's dependencies from this pattern
-  async app({}, provide) {
-    const app = new Deployment();
-    await provide(app);
-    await app.close();
-  },
-});
 
 describe.concurrent('on real servers', () => {
   test('a cluster needs a hash tag, and a renamed queue starts empty', async ({ app }) => {
@@ -216,6 +133,20 @@ describe.concurrent('on real servers', () => {
     expect(await queue.count()).toBe(2);
     await queue.add('b', {}, { jobId: 'b' });
     expect(await queue.count()).toBe(2);
+  });
+
+  test('WAIT confirms a lost job if the client has reconnected to a new primary', async ({ app }) => {
+    const { primary, replica, link } = await app.replicatedPair();
+    const endpoint = await app.link(primary);
+    const client = app.own(new Redis(through(endpoint)), (redis) => redis.disconnect());
+    const queue = app.queue(client);
+    link.cut();
+    await queue.add('lost', {});
+    await app.swapRoles(primary, replica);
+    endpoint.cut();
+    endpoint.routeTo(replica.socketPath);
+    expect(await client.wait(1, 0)).toBe(1);
+    expect(await queue.count()).toBe(0);
   });
 
   test('without a replica, WAIT holds up add() on its own connection, but not on another', async ({ app }) => {
