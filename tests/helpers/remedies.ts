@@ -1,6 +1,7 @@
 /** The remedies that the field notes give in prose, step by step. Change a function whenever its note changes. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { FlowJob, Job, Queue, RepeatOptions } from 'bullmq';
+import { isDeepStrictEqual } from 'node:util';
+import type { FlowJob, Job, JobsOptions, Queue, RepeatOptions } from 'bullmq';
 
 /** “Retry a job in a flow” in `failed-jobs.mdx`. Returns whether the job passed both checks and was retried. */
 export async function retryIfReady(job: Job, parentQueue: Queue): Promise<boolean> {
@@ -46,6 +47,23 @@ export async function cancelFlow(queue: Queue, flow: FlowJob, idsToRemove = [flo
   while ((await queue.getActive()).some(({ id }) => ids.includes(id!))) await sleep(10);
   for (const id of idsToRemove) await queue.remove(id);
   await queue.resume();
+}
+
+/** The steps for an ordinary job under “Restore lost jobs” in `jobs-vanish.mdx`, from the reader's record of it. */
+export async function restoreJob(
+  queue: Queue,
+  { id, name, data, opts }: { id?: string; name: string; data: unknown; opts: JobsOptions },
+  { isAfterFailover = false, isDone = (): boolean => false } = {},
+): Promise<void> {
+  async function isIdReused(): Promise<boolean> {
+    const stored = await queue.getJob(id!);
+    return !!stored?.name && !isDeepStrictEqual(stored.data, data);
+  }
+  if (!isAfterFailover) {
+    while (!(await isIdReused()) && (await queue.remove(id!)) === 0) await sleep(10);
+    if (opts.deduplication) await queue.removeDeduplicationKey(opts.deduplication.id);
+  }
+  if (!isDone()) await queue.add(name, data, opts);
 }
 
 /** The steps for a flow under “Restore lost jobs” in `jobs-vanish.mdx`. */

@@ -15,11 +15,14 @@ export const RECREATE_SCHEDULER = 'The linked note shows how to recreate a sched
 
 export const END_SCHEDULE = 'The linked note shows how to end a schedule that you don’t want.';
 
+export const RAISE_MAXMEMORY =
+  'Raise `maxmemory` on the primary and every replica, and save the setting. Then add any refused jobs again, but only the missing ones, because a refused `addBulk()` may have stored part of its batch.';
+
 export const SWITCH_TO_NOEVICTION =
-  'Make room first, because a full server with `noeviction` refuses every write: raise `maxmemory`, or move any cache and its keys to another server. Then run `CONFIG SET maxmemory-policy noeviction`, and save the setting in `redis.conf` or your provider’s console.';
+  'Make room first, because a full server with `noeviction` refuses every write: raise `maxmemory`, or move any cache and its keys to another server. Then run `CONFIG SET maxmemory-policy noeviction`. Give every replica the same limit and policy, and save both in each server’s `redis.conf` or your provider’s console.';
 
 export const TURN_ON_AOF =
-  'Run `CONFIG SET appendonly yes` on the live server, and wait until `INFO persistence` shows that the rewrite has succeeded. Only then add the setting to `redis.conf` or your container’s command, because turning it on with a restart empties the database. Keep the file on a persistent disk.';
+  'Run `CONFIG SET appendonly yes` on the primary and every replica, and wait until `INFO persistence` shows that the rewrite has succeeded on each. Only then add the setting to each `redis.conf` or container command, because turning it on with a restart empties the database. Keep the data directory on a persistent disk. If it isn’t on one yet, stop Redis and copy it there first.';
 
 export const ADD_HASH_TAG =
   'In BullMQ, put a hash tag in the queue’s name, such as `{mail}`. If a flow spans several queues, give them one `prefix` such as `{app}` instead. Existing jobs and schedulers don’t move to a new name or prefix.';

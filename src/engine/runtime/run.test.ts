@@ -28,6 +28,7 @@ test.each([
   `{ url: process.env.REDIS_URL }`,
   `{ path: '/redis.sock', enableAutoPipelining: true }`,
   `{ sentinels: [{ host: 'sentinel.example', port: 26379 }], name: 'main' }`,
+  `{ sentinels: [{ host: 'sentinel.example', port: 26379 }], name: 'main', failoverDetector: true }`,
   `new Redis('rediss://user:secret@redis.example:6380/1', { maxRetriesPerRequest: null, lazyConnect: true })`,
   `new Redis.Cluster([{ host: 'redis.example', port: 7000 }])`,
 ])('a flow completes over %s', async (connection) => {

@@ -18,13 +18,14 @@ import { Queue as Queue5 } from 'bullmq-5';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { DAY, HOUR, MINUTE } from '#lib/time.ts';
 import { RealRedis } from '../../helpers/real-redis.ts';
-import { loadRecipe } from '../../helpers/recipe.ts';
+import { applyFix, loadRecipe } from '../../helpers/recipe.ts';
 import {
   cancelFlow,
   deleteDelayedJobs,
   recreateScheduler,
   removeExpiredJobs,
   replaceFlow,
+  restoreJob,
   retryIfReady,
 } from '../../helpers/remedies.ts';
 import { ADVICE_TEXT, loadCode } from './advice-text.ts';
@@ -99,16 +100,42 @@ const LOST_JOBS: readonly Advice[] = [
     title: 'an evicted job is removed and added again',
     says: {
       'note jobs-vanish':
-        '`queue.remove(id)`, then add the job again only if that returned 1…`queue.removeDeduplicationKey()`',
+        'restart or failover, skip to step 4…Unless another job now has its id, call `queue.remove(id)`…repeat this step…`queue.removeDeduplicationKey()`…only if its work wasn’t done',
     },
     async follow() {
-      await app.add('sync', THROTTLED);
+      const job = await app.add('sync', THROTTLED);
       await app.redis('DEL bull:mail:sync');
-      await app.queue.remove('sync');
-      await app.queue.removeDeduplicationKey('sync');
-      await app.add('sync', THROTTLED);
+      await restoreJob(app.queue, job);
     },
     outcome: alsoRuns('sync'),
+  },
+  {
+    title: 'a due time that was changed is taken from the records, because the example undoes the change',
+    says: { 'note atomic-not-rollback': 'undoes any `changeDelay()`, so take a changed due time from your records' },
+    async follow() {
+      for (const name of ['example', 'records']) await (await app.add(name, { delay: DAY })).changeDelay(HOUR);
+      await app.redis('ZREM bull:mail:delayed example records');
+      await applyFix('fix-recover-lost-jobs', { queue: app.queue, ids: ['example'] });
+      expect(await app.job('example')).toMatchObject({ delay: DAY });
+      await restoreJob(app.queue, { ...(await app.job('records')), opts: { jobId: 'records', delay: HOUR } });
+    },
+    outcome: alsoRuns('records'),
+  },
+  {
+    title: 'an evicted scheduler and global concurrency are declared again',
+    says: { 'note jobs-vanish': 'Declare any lost scheduler or global concurrency again…due time has passed' },
+    async follow() {
+      const upsert = () => app.queue.upsertJobScheduler('hourly', HOURLY, TEMPLATE);
+      await app.queue.setGlobalConcurrency(1);
+      await app.redis('DEL bull:mail:meta bull:mail:repeat bull:mail:repeat:hourly');
+      expect(await app.queue.getGlobalConcurrency()).toBeNull();
+      await app.queue.setGlobalConcurrency(1);
+      await expect(upsert()).rejects.toThrow('job ID already exists');
+      setClock('01:00');
+      await app.run();
+      expect(await app.queue.getDelayedCount()).toBe(0);
+      await upsert();
+    },
   },
   ...['order', 'pack', 'pay'].map((id): Advice => {
     const flow = step('order', {}, [step('pack', {}, [step('pay')])]);
@@ -279,7 +306,7 @@ const SCHEDULERS: readonly Advice[] = [
   {
     title: 'a repeatable job from BullMQ 4 is revived, and then removed',
     says: {
-      'note zrem-kills-schedule': 'Add the job again with the same `repeat` options',
+      'note zrem-kills-schedule': 'use your original `queue.add()`…add the job again with the same `repeat` options',
       'note schedule-wont-go-away': '`queue.removeRepeatableByKey(key)`',
     },
     async follow() {
@@ -794,8 +821,7 @@ const CLEANING: readonly Advice[] = [
   {
     title: 'the server gets more memory, noeviction and AOF, and a refused job is added again',
     says: {
-      'message out-of-memory': 'add the refused jobs again',
-      'rule server': 'add any refused jobs again',
+      'message out-of-memory': 'add any refused jobs again',
       'shared advice': '`CONFIG SET maxmemory-policy noeviction`…`CONFIG SET appendonly yes`',
     },
     async follow() {

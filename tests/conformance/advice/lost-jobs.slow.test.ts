@@ -1,7 +1,7 @@
 /** The field notes' steps for restoring lost jobs, on a queue that already holds data. */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { BULLMQ_VERSIONS, LivedInQueue, OVERDUE } from '../../helpers/lived-in-queue.ts';
-import { recreateScheduler } from '../../helpers/remedies.ts';
+import { recreateScheduler, restoreJob } from '../../helpers/remedies.ts';
 
 const HOUR = 3_600_000;
 const THROTTLED = { deduplication: { id: 'order', ttl: HOUR } };
@@ -150,5 +150,35 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     await empty.moveToCompleted(null, 'token', false);
     if (waits && (await app.queue.remove('order')) === 1) await add();
     expect(await runAll()).toEqual(runs);
+  });
+
+  test.each([
+    ['twice if it is restored regardless', false, 2],
+    ['once if the reader checks its work after removing it', true, 1],
+  ])('a job whose hash vanishes while it is running does its work %s', async (_, checks, expected) => {
+    const job = await app.queue.add('order', { n: 1 }, { jobId: 'order' });
+    const running = await app.startWorker().getNextJob('token', { block: false });
+    await app.redis.del('bull:mail:order');
+    const charged = [];
+    const restoring = restoreJob(app.queue, job, { isDone: () => checks && charged.length > 0 });
+    await expect(running.moveToCompleted(null, 'token', false)).rejects.toThrow('Missing key for job');
+    charged.push(running.data);
+    // The worker no longer renews the lock, so it would expire within 30 seconds.
+    expect(await app.redis.pexpire('bull:mail:order:lock', 1)).toBe(1);
+    await restoring;
+    expect([...charged, ...(await runAll())]).toHaveLength(expected);
+  });
+
+  test.each([
+    ['deletes the newer job if the id is removed', true, [1]],
+    ['keeps both jobs if the id’s data is checked first', false, [2, 1]],
+  ])('after the id counter is evicted, restoring a job %s', async (_, removes, expected) => {
+    await app.redis.del('bull:mail:id');
+    const lost = await app.queue.add('order', { n: 1 }, THROTTLED);
+    await app.redis.del('bull:mail:id', 'bull:mail:wait', `bull:mail:${lost.id}`);
+    expect((await app.queue.add('order', { n: 2 })).id).toBe(lost.id);
+    if (removes) await app.queue.remove(lost.id!);
+    await restoreJob(app.queue, lost);
+    expect((await runAll()).map(({ data }) => data.n)).toEqual(expected);
   });
 });

@@ -149,6 +149,57 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     );
   });
 
+  test.each([
+    ['* */1 * * * *', 120],
+    ['0 */1 * * * *', 2],
+  ])('the pattern %s runs %i times in two minutes', async (pattern, expected) => {
+    await app.dropBacklog();
+    setClock(FIRST_RUN);
+    await app.queue.upsertJobScheduler('sync', { pattern });
+    const worker = app.startWorker();
+    let runs = 0;
+    for (let second = 1; second <= 120; second++) {
+      setClock(FIRST_RUN + second * 1000);
+      if (await takeJob(worker)) runs++;
+    }
+    expect(runs).toBe(expected);
+  });
+
+  // BullMQ 6 has no `repeat` option.
+  const repeats = bullmq === BULLMQ_VERSIONS[0]!.bullmq ? [] : [{ pattern: '0 * * * *', tz: 'UTC' }, { every: HOUR }];
+  describe.each(repeats.flatMap((repeat) => [0, 1].map((runs) => [repeat, runs])))(
+    'a job with repeat: %j that stopped after %i runs',
+    (repeat, runs) => {
+      const add = () => app.queue.add(TEMPLATE.name, TEMPLATE.data, { ...TEMPLATE.opts, repeat: { ...repeat } });
+      let id: string;
+      beforeEach(async () => {
+        await app.dropBacklog();
+        setClock(FIRST_RUN - runs * HOUR - 1000);
+        id = (await add()).repeatJobKey!;
+        if (runs > 0) await runAt(FIRST_RUN - HOUR);
+        await app.redis.zrem('bull:mail:delayed', (await nextRun(id)).id!);
+      });
+
+      test('loses its options when it is recreated from its template', async () => {
+        await recreateScheduler(app.queue, id);
+        const { data, opts } = await nextRun(id);
+        expect([data, opts.attempts]).toEqual([runs > 0 ? TEMPLATE.data : {}, 0]);
+      });
+
+      test('keeps its data, options and times when the last step is its original add()', async () => {
+        const next = await nextTime(id);
+        await app.queue.removeJobScheduler(id);
+        await app.queue.remove(`repeat:${id}:${next}`);
+        await add();
+        for (const time of [FIRST_RUN, FIRST_RUN + HOUR]) {
+          expect(await runAt(time - 1)).toEqual([]);
+          setClock(time);
+          expect(await app.runReadyJobs()).toMatchObject([TEMPLATE]);
+        }
+      });
+    },
+  );
+
   test('an interval that is 1,000 times too long outlasts changeDelay(), but not recreating the scheduler', async () => {
     await app.dropBacklog();
     setClock(FIRST_RUN);

@@ -104,7 +104,7 @@ const isIn = (id: string, state: string) => async (): Promise<boolean> =>
 describe('following the advice', () => {
   beforeEach(() => app.reset());
 
-  remedy('out-of-memory', ['add the refused jobs again'], 'adds the job once', async () => {
+  remedy('out-of-memory', ['RAISE_MAXMEMORY'], 'adds the job once', async () => {
     const changes = await app.changesFrom(async () => {
       await app.redis.config('SET', 'maxmemory', 1);
       await provoke('out-of-memory', queue.add('send', {}, { jobId: 'new' })).finally(() =>

@@ -1,7 +1,7 @@
 /** Rules about the server. They reuse the id and advice of the matching error message, so that the two can merge. */
 import { MINUTE, SECOND } from '#lib/time.ts';
 import { quantity } from '#lib/words.ts';
-import { TURN_ON_AOF } from '../advice.ts';
+import { RAISE_MAXMEMORY, TURN_ON_AOF } from '../advice.ts';
 import { lostJobs } from '../facts/jobs.ts';
 import { memoryUse } from '../facts/server.ts';
 import type { Facts, QueueFacts } from '../facts/types.ts';
@@ -58,7 +58,7 @@ export const memoryFull: ServerRule = (server, queue) => {
         ? 'At the limit, Redis refuses new jobs. In BullMQ, idle workers can’t take waiting ones either.'
         : 'At the limit, Redis evicts keys, and refuses writes when it has none left to evict.',
     ],
-    fix: 'Raise `maxmemory`, then add any refused jobs again. The linked lesson also shows how to clean up finished jobs, which frees their ids and deduplication keys.',
+    fix: `${RAISE_MAXMEMORY} The linked lesson also shows how to clean up finished jobs, which frees their ids and deduplication keys.`,
   });
 };
 

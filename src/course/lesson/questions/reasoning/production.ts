@@ -117,7 +117,7 @@ expect(bank.charges).toHaveLength(1);`,
   failed: 3,
 }`,
     answer: 'Raise `maxmemory`, and put only an id in each new job.',
-    why: 'Almost all the memory holds jobs that haven’t run yet, so nothing can safely be deleted. You need more memory now, and smaller jobs from here on.',
+    why: 'Almost all the memory holds jobs that haven’t run yet, so nothing can safely be deleted. You need more memory now, on the primary and every replica, and smaller jobs from here on.',
     mistakes: {
       'Clean out the completed jobs, and set `removeOnComplete`.':
         'That is the usual cure, but there are only 100 completed jobs here. Retention never touches a delayed job.',

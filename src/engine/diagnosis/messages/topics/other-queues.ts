@@ -118,7 +118,7 @@ export const OTHER_QUEUES = {
     title: 'A Celery worker received a task.',
     cause:
       'A received task may still have to wait for its ETA or a free process. If the same id is received again, the task was retried or redelivered.',
-    fix: 'If an id repeats about once an hour, raise `visibility_timeout` above your longest delay and running time.',
+    fix: 'If an id repeats about once an hour, raise `visibility_timeout` in `broker_transport_options` above your longest delay and running time.',
     lesson: '/field-notes/celery/',
   },
   'asynq-task-missing': {

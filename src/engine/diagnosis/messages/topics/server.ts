@@ -1,4 +1,4 @@
-import { SWITCH_TO_NOEVICTION } from '../../advice.ts';
+import { RAISE_MAXMEMORY, SWITCH_TO_NOEVICTION } from '../../advice.ts';
 import type { KnownMessage } from '../known-message.ts';
 import { LESSONS } from '../../lessons.ts';
 
@@ -18,7 +18,7 @@ export const SERVER = {
     title: 'Redis ran out of memory.',
     cause:
       'It reached its memory limit and could evict nothing. In that state, producers can’t add jobs. In BullMQ, idle workers can’t take waiting jobs either.',
-    fix: 'Raise `maxmemory`, then add the refused jobs again. In BullMQ, check the number of finished jobs with `queue.getJobCounts()`. Read the lesson before cleaning them up, because that also frees their job ids and deduplication keys.',
+    fix: `${RAISE_MAXMEMORY} In BullMQ, check the number of finished jobs with \`queue.getJobCounts()\`. Read the lesson before cleaning them up, because that also frees their job ids and deduplication keys.`,
     lesson: '/production/memory/#oom-command-not-allowed-how-to-recover',
   },
   'process-out-of-memory': {
@@ -77,7 +77,7 @@ export const SERVER = {
     severity: 'problem',
     title: 'The client was connected to a replica.',
     cause: 'A replica refuses writes. It may be a former primary that was demoted in a failover.',
-    fix: 'Use your provider’s primary endpoint. In ioredis, set `reconnectOnError` so that the client reconnects after a `READONLY` error.',
+    fix: 'Use your provider’s primary endpoint. In ioredis, set `reconnectOnError` so that the client reconnects after a `READONLY` error. BullMQ’s `FlowProducer` doesn’t reconnect, so create a new one and check that recent flows were stored.',
     lesson: '/field-notes/readonly/',
   },
   'too-few-replicas': {
