@@ -167,4 +167,8 @@ export const SYMPTOM_QUERIES: Readonly<Record<string, RegExp>> = {
   'run at timestamp': /specific-date/,
   'run a job daily at a specific time': /cron-or-interval/,
   'Why does my cron job overlap, although it has a jobId?': /why-runs-overlap/,
+  'six field cron': /a-cron-job-runs-every-second/,
+  'repeatable job fires too often': /a-cron-job-runs-every-second/,
+  'getWaitingCount is 0': /getwaiting-misses/,
+  'cancelled job still runs': /getwaiting-misses/,
 };

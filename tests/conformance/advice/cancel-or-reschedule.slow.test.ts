@@ -22,6 +22,19 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     },
   );
 
+  test.each([
+    [['waiting', 'delayed'], ['ready']],
+    [['waiting', 'delayed', 'prioritized'], []],
+  ])('cancelling the jobs that have a priority in %j leaves %j to run', async (states, left) => {
+    await app.dropBacklog();
+    await app.queue.add('ready', { user: 7 }, { priority: 1 });
+    await app.queue.add('later', { user: 7 }, { priority: 1, delay: HOUR });
+    expect([await app.queue.getWaiting(), await app.queue.getWaitingCount()]).toEqual([[], 0]);
+    expect(await app.queue.getJobCounts('waiting', 'prioritized')).toMatchObject({ waiting: 0, prioritized: 1 });
+    for (const job of await app.queue.getJobs(states)) if (job.data.user === 7) await job.remove();
+    expect((await app.runReadyJobs()).map(({ name }) => name)).toEqual(left);
+  });
+
   test('changeDelay() counts from now and changes only that job', async () => {
     const job = await app.queue.getJob('delayed-7');
     const before = Date.now();
