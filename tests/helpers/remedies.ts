@@ -63,7 +63,7 @@ export async function restoreJob(
     while (!(await isIdReused()) && (await queue.remove(id!)) === 0) await sleep(10);
     if (opts.deduplication) await queue.removeDeduplicationKey(opts.deduplication.id);
   }
-  if (!isDone()) await queue.add(name, data, opts);
+  if (!isDone()) await queue.add(name, data, { ...opts, jobId: opts.jobId ?? `restored-${id}` });
 }
 
 /** The steps for a flow under “Restore lost jobs” in `jobs-vanish.mdx`. */

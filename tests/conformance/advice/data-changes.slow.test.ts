@@ -100,7 +100,7 @@ const LOST_JOBS: readonly Advice[] = [
     title: 'an evicted job is removed and added again',
     says: {
       'note jobs-vanish':
-        'restart or failover, skip to step 4…Unless another job now has its id, call `queue.remove(id)`…repeat this step…`queue.removeDeduplicationKey()`…only if its work wasn’t done',
+        'restart or failover, skip to step 4…Unless another job now has its id, call `queue.remove(id)`…repeat this step…`queue.removeDeduplicationKey()`…only if its work wasn’t done…or give it one',
     },
     async follow() {
       const job = await app.add('sync', THROTTLED);
@@ -123,11 +123,13 @@ const LOST_JOBS: readonly Advice[] = [
   },
   {
     title: 'an evicted scheduler and global concurrency are declared again',
-    says: { 'note jobs-vanish': 'Declare any lost scheduler or global concurrency again…due time has passed' },
+    says: { 'note jobs-vanish': 'Declare any lost schedulers and global limits again…due time has passed' },
     async follow() {
       const upsert = () => app.queue.upsertJobScheduler('hourly', HOURLY, TEMPLATE);
       await app.queue.setGlobalConcurrency(1);
+      await app.queue.setGlobalRateLimit(100, 1000);
       await app.redis('DEL bull:mail:meta bull:mail:repeat bull:mail:repeat:hourly');
+      expect(await app.queue.getGlobalRateLimit()).toBeNull();
       expect(await app.queue.getGlobalConcurrency()).toBeNull();
       await app.queue.setGlobalConcurrency(1);
       await expect(upsert()).rejects.toThrow('job ID already exists');

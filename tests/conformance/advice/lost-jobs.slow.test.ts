@@ -181,4 +181,17 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     await restoreJob(app.queue, lost);
     expect((await runAll()).map(({ data }) => data.n)).toEqual(expected);
   });
+
+  test.each([
+    ['overwrites a surviving job if it gets an automatic id', (queue, job) => queue.add(job.name, job.data), 2],
+    ['leaves a surviving job alone if it is given a jobId', restoreJob, 1],
+  ])('after the id counter is evicted, a restored job %s', async (_, restore, stored) => {
+    await app.redis.del('bull:mail:id');
+    const survivor = await app.queue.add('order', { n: 1 }, { delay: HOUR });
+    const lost = await app.queue.add('order', { n: 2 });
+    await app.redis.del('bull:mail:id', 'bull:mail:wait', `bull:mail:${lost.id}`);
+    await restore(app.queue, lost);
+    expect(await runAll()).toEqual([{ name: 'order', data: { n: 2 } }]);
+    expect((await app.queue.getJob(survivor.id!))!.data).toEqual({ n: stored });
+  });
 });
