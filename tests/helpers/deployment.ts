@@ -17,6 +17,19 @@ export const through = (link: FaultyLink): RedisOptions => ({
 export const untilInfo = (server: RealRedis, text: string): Promise<unknown> =>
   until(async () => String(await server.call('INFO', 'all')).includes(text));
 
+export const untilAofIsWritten = (server: RealRedis): Promise<unknown> =>
+  until(async () => {
+    const info = String(await server.call('INFO', 'persistence'));
+    return ['rewrite_in_progress:0', 'rewrite_scheduled:0', 'last_bgrewrite_status:ok'].every((field) =>
+      info.includes(`aof_${field}`),
+    );
+  });
+
+export async function turnOnAof(server: RealRedis): Promise<void> {
+  await server.call('CONFIG', 'SET', 'appendonly', 'yes');
+  await untilAofIsWritten(server);
+}
+
 export async function crash(server: RealRedis): Promise<void> {
   const [, pid] = /process_id:(\d+)/.exec(String(await server.call('INFO', 'server')))!;
   process.kill(Number(pid), 'SIGKILL');

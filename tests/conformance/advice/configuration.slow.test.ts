@@ -1,7 +1,8 @@
 /** Server settings, changed on a server that already holds a queue. */
 import { Queue } from 'bullmq';
 import { dirname } from 'node:path';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { crash, turnOnAof } from '../../helpers/deployment.ts';
 import { BULLMQ_VERSIONS, compareInventories, LivedInQueue, takeInventory } from '../../helpers/lived-in-queue.ts';
 import { startCluster } from '../../helpers/real-cluster.ts';
 import { RealRedis } from '../../helpers/real-redis.ts';
@@ -29,8 +30,7 @@ async function restartWithAof(prepare: (server: RealRedis) => Promise<unknown>) 
   await server.call('SAVE');
   await prepare(server);
   const before = await takeInventory(server);
-  process.kill(Number((await infoOf(server)).process_id), 'SIGKILL');
-  await server.died.catch(() => {});
+  await crash(server);
   const restarted = await startServer('--appendonly', 'yes', '--dir', dirname(server.socketPath));
   return { before, after: await takeInventory(restarted) };
 }
@@ -43,18 +43,7 @@ describe('turning on the append-only file', () => {
   });
 
   test('on the live server first keeps everything', async () => {
-    const { before, after } = await restartWithAof(async (server) => {
-      await server.call('CONFIG', 'SET', 'appendonly', 'yes');
-      await vi.waitFor(
-        async () =>
-          expect(await infoOf(server)).toMatchObject({
-            aof_rewrite_in_progress: '0',
-            aof_rewrite_scheduled: '0',
-            aof_last_bgrewrite_status: 'ok',
-          }),
-        { timeout: 40_000 },
-      );
-    });
+    const { before, after } = await restartWithAof(turnOnAof);
     expect(compareInventories(before, after)).toEqual({});
   });
 });

@@ -3,10 +3,19 @@ import { cpSync, mkdtempSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect } from 'vitest';
 import { DAY } from '#lib/time.ts';
-import { crash, test, through, until, untilReplicated } from '../../helpers/deployment.ts';
+import {
+  crash,
+  test,
+  through,
+  turnOnAof,
+  until,
+  untilAofIsWritten,
+  untilReplicated,
+} from '../../helpers/deployment.ts';
 import { BULLMQ_VERSIONS } from '../../helpers/lived-in-queue.ts';
 import { loadRecipe } from '../../helpers/recipe.ts';
-import { restoreJob } from '../../helpers/remedies.ts';
+import { replaceFlow, restoreJob } from '../../helpers/remedies.ts';
+import { step } from './mixed-queue.ts';
 
 const connectionOptions = loadRecipe('connection-settings');
 const folderOf = (server) => dirname(server.socketPath);
@@ -14,19 +23,6 @@ const countReminders = async (server) => (await server.call('KEYS', 'bull:mail:r
 
 async function addReminders(queue, count, data = {}) {
   for (let n = 0; n < count; n++) await queue.add('reminder', data, { jobId: `reminder-${n}`, delay: DAY });
-}
-
-const untilAofIsWritten = (server) =>
-  until(async () => {
-    const info = await server.call('INFO', 'persistence');
-    return ['rewrite_in_progress:0', 'rewrite_scheduled:0', 'last_bgrewrite_status:ok'].every((field) =>
-      info.includes(`aof_${field}`),
-    );
-  });
-
-async function turnOnAof(server) {
-  await server.call('CONFIG', 'SET', 'appendonly', 'yes');
-  await untilAofIsWritten(server);
 }
 
 /** Stops a server cleanly, and keeps its files. The command has no reply. */
@@ -158,6 +154,27 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
       for (const { id, name, data } of Object.values(records)) await queue.add(name, data, { jobId: id, delay: DAY });
       expect(await runAll(app, queue)).toEqual(['lost', 'newer', 'older']);
     });
+  });
+
+  test('a nested flow that a failover lost runs in order when it is restored under a rate limit', async ({ app }) => {
+    const { primary, replica, link, endpoint, queue, reconnectTo } = await deploy(app);
+    const flows = app.own(new bullmq.FlowProducer({ connection: through(endpoint) }), (client) => client.close());
+    flows.on('error', () => {});
+    const flow = step('order', {}, [step('pack', {}, [step('pay', { delay: DAY })])]);
+    await queue.setGlobalRateLimit(1, 50);
+    await addReminders(queue, 20);
+    await untilReplicated(primary, replica);
+    link.cut();
+    await flows.add(flow);
+    await app.swapRoles(primary, replica);
+    await reconnectTo(replica);
+    expect(await queue.getJob('order')).toBeUndefined();
+
+    await queue.promoteJobs();
+    await replaceFlow(queue, flow, () => flows.add(flow));
+    await (await queue.getJob('pay')).promote();
+    await until(() => app.ran.includes('order'));
+    expect(app.ran).toEqual([...Array(20).fill('reminder'), 'pay', 'pack', 'order']);
   });
 
   test('a FlowProducer stays on the demoted server, and a new one reaches the primary', async ({ app }) => {
