@@ -82,7 +82,7 @@ function shrinkToFit(view: HTMLElement): void {
   view.style.setProperty('--dock-saving', `${(scale - 1) * offsetHeight}px`);
 }
 
-/** Scrolls an element out from under a bottom dock, with as much as fits of the text down to `textBottom`, in px. */
+/** Scrolls an element out from under a bottom dock, and the text down to `textBottom` (px) if there is room. */
 function uncover(view: HTMLElement, element: Element, textBottom = 0): void {
   if (view.dataset.dock !== 'bottom') return;
   const { style } = document.documentElement;
