@@ -3,7 +3,7 @@ export interface KnownMessage {
   /**
    * The wordings to look for. `…` matches a short run of any text, `#` a number, `'` any quotation mark or none, and a
    * leading `^` the start of a line or string. Case only matters for a code that could be an ordinary word or name.
-   * Shared links contain the first pattern, so a released first pattern must keep matching.
+   * A shared link contains the first pattern that matched, so the text of every released pattern must keep matching.
    */
   readonly patterns: readonly [string, ...string[]];
   readonly severity: 'problem' | 'warning' | 'note';

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { formatMessages } from '../share/messages.ts';
 import { readPaste } from './index.ts';
 import { extractMessages } from './messages.ts';
-import { matchMessage } from './messages/match.ts';
+import { matchPattern } from './messages/match.ts';
 import { MESSAGE_IDS, MESSAGES } from '../messages/table.ts';
 
 function readSamples(path: string): { name: string; text: string; answer: string }[] {
@@ -33,24 +33,35 @@ test.each(readdirSync(new URL('pastes/', import.meta.url)))('leaves the replies 
     expect.soft(readPaste(extractMessages(text).rest).replies, name).toEqual(readPaste(text).replies);
 });
 
-test('no pattern is hidden by an earlier entry', () => {
-  for (const id of MESSAGE_IDS)
-    for (const pattern of MESSAGES[id].patterns) expect.soft(matchMessage(pattern.replace('^', '')), pattern).toBe(id);
+const PATTERNS = MESSAGE_IDS.flatMap((id) =>
+  MESSAGES[id].patterns.map((pattern) => ({ id, wording: pattern.replace('^', '') })),
+);
+
+test('no pattern is hidden by an earlier one', () => {
+  for (const pattern of PATTERNS) expect.soft(matchPattern(pattern.wording)).toEqual(pattern);
 });
 
 test('recognises every pattern when it is pasted alone', () => {
-  for (const id of MESSAGE_IDS)
-    for (const pattern of MESSAGES[id].patterns)
-      expect
-        .soft(extractMessages(pattern.replace('^', '').replace(/[…#]/g, '7')).messages, pattern)
-        .toEqual([{ id, source: 'output' }]);
+  for (const { id, wording } of PATTERNS)
+    expect.soft(extractMessages(wording.replace(/[…#]/g, '7')).messages).toEqual([{ id, wording, source: 'output' }]);
 });
 
-test('reads back every formatted message, even below an unanswered command', () => {
-  const messages = MESSAGE_IDS.flatMap((id) => (['output', 'job'] as const).map((source) => ({ id, source })));
-  const found = extractMessages(`> HGETALL bull:mail:7\n${formatMessages({ messages, server: {} })}`);
-  expect(found.messages).toEqual(messages);
-  expect(found.rest.trim()).toBe('> HGETALL bull:mail:7');
+test('reads back every pattern as it is shared, even below an unanswered command', () => {
+  for (const pattern of PATTERNS) {
+    const messages = (['output', 'job'] as const).map((source) => ({ ...pattern, source }));
+    const found = extractMessages(`> HGETALL bull:mail:7\n${formatMessages({ messages, server: {} })}`);
+    expect.soft(found.messages).toEqual(messages);
+    expect.soft(found.rest.trim(), pattern.wording).toBe('> HGETALL bull:mail:7');
+  }
+});
+
+test('reads back any combination of shared patterns', () => {
+  fc.assert(
+    fc.property(fc.subarray(PATTERNS), fc.constantFrom('output', 'job'), (patterns, source) => {
+      const messages = [...new Map(patterns.map((pattern) => [pattern.id, { ...pattern, source }])).values()];
+      expect(extractMessages(formatMessages({ messages, server: {} })).messages).toEqual(messages);
+    }),
+  );
 });
 
 test('joined and cut samples keep their line numbers, survive formatting and leak no text', () => {

@@ -5,11 +5,12 @@ import type { ServerFacts } from './messages/server-facts.ts';
 import { blankSurroundingInfo, extractServerOutput } from './messages/server-output.ts';
 import { MESSAGE_IDS, type MessageId } from '../messages/table.ts';
 
-const NUMBER_EXCEPT_PORT = /\d(?<!\d\d|[\w\]]:\d)\d*/g;
+/** In a shared copy, the host before a port is `…`. */
+const NUMBER_EXCEPT_PORT = /\d(?<!\d\d|[\w\]…]:\d)\d*/g;
 
 /** What was recognised. It holds none of the reader's text, so it is safe to share. */
 export interface FoundMessages {
-  /** In table order, without repeats. */
+  /** In table order. A repeated message has the wording of its first occurrence. */
   readonly messages: readonly FoundMessage[];
   /** Empty if the paste has no output of INFO, CONFIG GET or CLIENT LIST. */
   readonly server: Readonly<ServerFacts>;
@@ -21,7 +22,7 @@ export interface FoundMessages {
  */
 export function extractMessages(text: string): FoundMessages & { readonly rest: string } {
   const paste = new PasteLines(text);
-  const seen = { output: new Set<MessageId>(), job: new Set<MessageId>() };
+  const seen = { output: new Map<MessageId, FoundMessage>(), job: new Map<MessageId, FoundMessage>() };
   const server: ServerFacts = {};
   const blankedShapes = new Set<string>();
   const serverLines: number[] = [];
@@ -41,7 +42,8 @@ export function extractMessages(text: string): FoundMessages & { readonly rest: 
       serverLines.push(entry.start);
       continue;
     }
-    for (const { id, source } of extractErrors(paste, entry)) seen[source].add(id);
+    for (const found of extractErrors(paste, entry))
+      if (!seen[found.source].has(found.id)) seen[found.source].set(found.id, found);
     if (shape && paste.line(entry.start) === '') blankedShapes.add(shape);
     // An unknown error keeps its first line, so that the next parser reports it as unrecognised.
     if (entry.hasStack && /^[^{"]*Error\b/.test(paste.line(entry.start)) && !hasQueueFields(entry.text))
@@ -49,8 +51,6 @@ export function extractMessages(text: string): FoundMessages & { readonly rest: 
   }
   blankSurroundingInfo(paste, serverLines);
   if (seen.output.size > 0) blankCrashReport(paste);
-  const messages = MESSAGE_IDS.flatMap((id) =>
-    (['output', 'job'] as const).filter((source) => seen[source].has(id)).map((source) => ({ id, source })),
-  );
+  const messages = MESSAGE_IDS.flatMap((id) => [seen.output, seen.job].flatMap((found) => found.get(id) ?? []));
   return { messages, server, rest: paste.rest };
 }

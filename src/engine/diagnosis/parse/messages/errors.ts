@@ -1,11 +1,9 @@
 import { hasQueueFields, returnsData, type CommandContext, type PasteLines } from './paste-lines.ts';
 import type { Entry } from './entries.ts';
 import { roleOfField, splitFragments, type Role } from './fragments.ts';
-import { matchMessage, mayContainMessage } from './match.ts';
-import type { MessageId } from '../../messages/table.ts';
+import { matchPattern, mayContainMessage, type Match } from './match.ts';
 
-export interface FoundMessage {
-  readonly id: MessageId;
+export interface FoundMessage extends Match {
   /** `job` if it is recorded as a job's failure, and `output` if it is in a log or a command's reply. */
   readonly source: 'output' | 'job';
 }
@@ -38,8 +36,8 @@ function roleOfValue(paste: PasteLines, { start, text }: Entry, command: Command
 }
 
 function findIn(text: string, source: FoundMessage['source']): FoundMessage[] {
-  const id = matchMessage(text);
-  return id ? [{ id, source }] : [];
+  const match = matchPattern(text);
+  return match ? [{ ...match, source }] : [];
 }
 
 /** Finds the known messages in an entry, and blanks the entry unless the next parser needs it. */

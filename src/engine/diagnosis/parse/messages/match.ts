@@ -1,7 +1,12 @@
 import { MESSAGE_IDS, MESSAGES, type MessageId } from '../../messages/table.ts';
 
-interface Matcher {
+export interface Match {
   readonly id: MessageId;
+  /** The pattern that matched, as a shared copy writes it. */
+  readonly wording: string;
+}
+
+interface Matcher extends Match {
   readonly rank: number;
   /** The pattern's longest literal part. */
   readonly keyword: string;
@@ -44,9 +49,9 @@ function inAnyCase(pattern: string, source: string): RegExp[] {
   return [new RegExp(source, 'i')];
 }
 
-const MATCHERS: readonly Matcher[] = MESSAGE_IDS.flatMap((id, rank) =>
-  MESSAGES[id].patterns.map((pattern) => ({ id, rank, ...compile(pattern) })),
-);
+const MATCHERS: readonly Matcher[] = MESSAGE_IDS.flatMap((id) =>
+  MESSAGES[id].patterns.map((pattern) => ({ id, wording: pattern.replace('^', ''), ...compile(pattern) })),
+).map((matcher, rank) => ({ ...matcher, rank }));
 
 /**
  * Matchers are indexed by the first characters of their keyword, so one pass over a text finds the few to try.
@@ -87,13 +92,15 @@ function findCandidates(text: string): readonly (readonly Matcher[])[] {
 /** A quick test that rules out most text. */
 export const mayContainMessage = (text: string): boolean => findCandidates(text).length > 0;
 
-/** The first entry in the table that matches one line or string. */
-export function matchMessage(text: string): MessageId | undefined {
+/** Finds the first pattern in the table that matches one line or string. */
+export function matchPattern(text: string): Match | undefined {
   const line = text.replace(ESCAPED_BREAK, ' ').trimStart();
   let best: Matcher | undefined;
   for (const group of findCandidates(line)) {
     const limit = best?.rank ?? Infinity;
     best = group.find(({ rank, regexes }) => rank < limit && regexes.some((regex) => regex.test(line))) ?? best;
   }
-  return best?.id;
+  return best && { id: best.id, wording: best.wording };
 }
+
+export const matchMessage = (text: string): MessageId | undefined => matchPattern(text)?.id;

@@ -55,7 +55,7 @@ async function expectError(id: MessageId, action: () => unknown): Promise<void> 
     const { messages, rest } = extractMessages(text);
     expect
       .soft({ messages, rest: rest.trim() }, text.slice(0, 200))
-      .toEqual({ messages: [{ id, source: 'output' }], rest: '' });
+      .toMatchObject({ messages: [{ id, source: 'output' }], rest: '' });
   }
 }
 
@@ -138,7 +138,7 @@ test('reports a stalled job’s failure, ignores its data and leaves it intact',
   for (const text of [...replies, inspect(job), JSON.stringify(job), inspect(await client.hgetall('emq:mail:1'))])
     expect
       .soft(extractMessages(text))
-      .toEqual({ messages: [{ id: 'stall-limit', source: 'job' }], server: {}, rest: text });
+      .toEqual({ messages: [expect.objectContaining({ id: 'stall-limit', source: 'job' })], server: {}, rest: text });
 });
 
 test('recognises refusals from the server and from ioredis', async () => {

@@ -1,8 +1,7 @@
 import { formatScore, toBytes, toText } from '#engine/redis/index.ts';
 import { serverTime } from '../../facts/model/collect-keys.ts';
 import type { Content, PastedReply } from '../../parse/index.ts';
-import { matchMessage } from '../../parse/messages/match.ts';
-import { MESSAGES } from '../../messages/table.ts';
+import { matchPattern } from '../../parse/messages/match.ts';
 import { shapeOf } from '../../parse/shape.ts';
 import { numberIn } from '../../parse/text.ts';
 import { writtenBy } from '../../parse/written.ts';
@@ -87,6 +86,6 @@ function rebuildTime(content: Content, policy: Policy): Content {
 
 /** A known error is written in the table’s words, so that it loses any hosts, keys and arguments. */
 function rebuildError(message: string, policy: Policy): string {
-  const id = matchMessage(message);
-  return id ? MESSAGES[id].patterns[0] : toText(policy.text(toBytes(message.split(ECHO, 1)[0]!.trim()))) || REMOVED;
+  const match = matchPattern(message);
+  return match ? match.wording : toText(policy.text(toBytes(message.split(ECHO, 1)[0]!.trim()))) || REMOVED;
 }
