@@ -76,6 +76,20 @@ export class Deployment {
     return { primary, replica, link };
   }
 
+  /** Starts a pair of servers, and a producer that reaches the primary through an endpoint, which can move. */
+  async pairWithEndpoint(...settings: string[]) {
+    const pair = await this.replicatedPair(...settings);
+    const endpoint = await this.link(pair.primary);
+    const queue = this.queue(through(endpoint));
+    await queue.waitUntilReady();
+    async function reconnectTo(server: RealRedis): Promise<void> {
+      endpoint.cut();
+      endpoint.routeTo(server.socketPath);
+      await queue.count();
+    }
+    return { ...pair, endpoint, queue, reconnectTo };
+  }
+
   /** Promotes the replica, and returns the link through which the old primary then copies it. */
   async swapRoles(primary: RealRedis, replica: RealRedis): Promise<FaultyLink> {
     await replica.call('REPLICAOF', 'NO', 'ONE');

@@ -1,7 +1,7 @@
 /** The remedies that the field notes give in prose, step by step. Change a function whenever its note changes. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isDeepStrictEqual } from 'node:util';
-import type { FlowJob, Job, JobsOptions, Queue, RepeatOptions } from 'bullmq';
+import type { Job, Queue, RepeatOptions } from 'bullmq';
+import type { FlowNode, FlowRecord, JobRecord, Records } from './records.ts';
 
 /** “Retry a job in a flow” in `failed-jobs.mdx`. Returns whether the job passed both checks and was retried. */
 export async function retryIfReady(job: Job, parentQueue: Queue): Promise<boolean> {
@@ -35,41 +35,101 @@ function firstFutureTime(start: number, every: number): number {
   return time;
 }
 
-const idsFromTop = ({ opts, children = [] }: FlowJob): string[] => [opts!.jobId!, ...children.flatMap(idsFromTop)];
-
 /**
  * “Cancel the flow” in `stuck-parent.mdx`, for a flow in one queue.
- * @param idsToRemove defaults to the id of the top job
+ * @param ids the flow's ids, starting with its top job
+ * @param remove defaults to removing the top job
  */
-export async function cancelFlow(queue: Queue, flow: FlowJob, idsToRemove = [flow.opts!.jobId!]): Promise<void> {
-  const ids = idsFromTop(flow);
+export async function cancelFlow(
+  queue: Queue,
+  ids: readonly string[],
+  remove = (): Promise<unknown> => queue.remove(ids[0]!),
+): Promise<void> {
   await queue.pause();
-  while ((await queue.getActive()).some(({ id }) => ids.includes(id!))) await sleep(10);
-  for (const id of idsToRemove) await queue.remove(id);
+  while ((await queue.getActive()).some((job) => ids.includes(job?.id ?? ''))) await sleep(10);
+  await remove();
   await queue.resume();
 }
 
-/** The steps for an ordinary job under “Restore lost jobs” in `jobs-vanish.mdx`, from the reader's record of it. */
-export async function restoreJob(
-  queue: Queue,
-  { id, name, data, opts }: { id?: string; name: string; data: unknown; opts: JobsOptions },
-  { isAfterFailover = false, isDone = (): boolean => false } = {},
-): Promise<void> {
-  async function isIdReused(): Promise<boolean> {
-    const stored = await queue.getJob(id!);
-    return !!stored?.name && !isDeepStrictEqual(stored.data, data);
+/**
+ * “Restore lost jobs” in `jobs-vanish.mdx`, which `lost-jobs.slow.test.ts` tests. It goes through every record, because
+ * a reader doesn't know which jobs were lost.
+ */
+export async function restoreLostJobs(queue: Queue, records: Records, { isAfterFailover = false } = {}): Promise<void> {
+  await Promise.allSettled(records.running);
+  for (const job of records.jobs)
+    if (!job.isDropped && (await isMissing(queue, records, job)))
+      await restoreJob(queue, records, job, isAfterFailover);
+  for (const [id, declare] of records.schedulers) {
+    const scheduler = await queue.getJobScheduler(id);
+    if (!scheduler) await declare();
+    else if (await isMissing(queue, records, { id: `repeat:${id}:${scheduler.next}`, name: scheduler.name }))
+      await recreateScheduler(queue, id);
   }
-  if (!isAfterFailover) {
-    while (!(await isIdReused()) && (await queue.remove(id!)) === 0) await sleep(10);
-    if (opts.deduplication) await queue.removeDeduplicationKey(opts.deduplication.id);
-  }
-  if (!isDone()) await queue.add(name, data, { ...opts, jobId: opts.jobId ?? `restored-${id}` });
+  for (const flow of records.flows) if (await isBroken(queue, records, flow.top)) await replaceFlow(queue, flow);
 }
 
-/** The steps for a flow under “Restore lost jobs” in `jobs-vanish.mdx`. */
-export async function replaceFlow(queue: Queue, flow: FlowJob, addAgain: () => Promise<unknown>): Promise<void> {
-  await cancelFlow(queue, flow, idsFromTop(flow));
-  await addAgain();
+type Identity = Pick<JobRecord, 'id' | 'name'>;
+
+async function isMissing(queue: Queue, records: Records, { id, name }: Identity): Promise<boolean> {
+  if ((await queue.getJob(id))?.name !== name) return true;
+  const state = await queue.getJobState(id);
+  return state === 'unknown' || (state === 'completed' && !records.done.includes(name));
+}
+
+/** Whether another job has this job's id. An empty job with no name is only a leftover. */
+async function isIdTaken(queue: Queue, { id, name }: Identity): Promise<boolean> {
+  const stored = await queue.getJob(id);
+  return !!stored?.name && stored.name !== name;
+}
+
+/** The four numbered steps, with the three changes for a deduplicated job. */
+async function restoreJob(queue: Queue, records: Records, job: JobRecord, isAfterFailover: boolean): Promise<void> {
+  const { deduplication, ...opts } = job.opts;
+  if (!isAfterFailover) {
+    while (!(await isIdTaken(queue, job)) && (await queue.remove(job.id)) === 0) await sleep(10);
+    if (deduplication && (await queue.getDeduplicationJobId(deduplication.id)) === job.id)
+      await queue.removeDeduplicationKey(deduplication.id);
+  }
+
+  const isSuperseded =
+    deduplication?.replace &&
+    records.jobs.findLast((other) => other.opts.deduplication?.id === deduplication.id) !== job;
+  if (!records.needsToRun(job.name) || isSuperseded) return;
+
+  const jobId = opts.jobId ?? `restored-${job.name}`;
+  const delay = Math.max(0, job.dueAt - Date.now());
+  const isThrottled = deduplication?.ttl && !deduplication.replace;
+  await queue.add(job.name, job.data, { ...(isThrottled ? opts : job.opts), jobId, delay });
+
+  job.id = jobId;
+}
+
+const parentsFirst = (node: FlowNode): FlowNode[] => [node, ...node.children.flatMap(parentsFirst)];
+
+/** Whether a missing job of the flow still needs to run, or a parent is waiting for nothing. */
+async function isBroken(queue: Queue, records: Records, top: FlowNode): Promise<boolean> {
+  const isOver = async (job: FlowNode): Promise<boolean> =>
+    (await isMissing(queue, records, job)) || (await queue.getJobState(job.id)) === 'completed';
+  for (const job of parentsFirst(top)) {
+    if (await isMissing(queue, records, job)) {
+      if (records.needsToRun(job.name)) return true;
+      continue;
+    }
+    // The children are read first, because the last one releases its parent as it completes.
+    const hasNoPendingChild = (await Promise.all(job.children.map(isOver))).every(Boolean);
+    if (hasNoPendingChild && (await queue.getJobState(job.id)) === 'waiting-children') return true;
+  }
+  return false;
+}
+
+async function replaceFlow(queue: Queue, flow: FlowRecord): Promise<void> {
+  const jobs = parentsFirst(flow.top);
+  const ids = jobs.map(({ id }) => id);
+  await cancelFlow(queue, ids, async () => {
+    for (const job of jobs) if (!(await isIdTaken(queue, job))) await queue.remove(job.id);
+  });
+  flow.top = await flow.addAgain();
 }
 
 const PAGE_SIZE = 100;

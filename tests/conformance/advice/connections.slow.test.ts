@@ -68,6 +68,30 @@ describe.concurrent.each(BULLMQ_VERSIONS)('a producer on BullMQ $version', ({ bu
   });
 });
 
+describe.concurrent.each(BULLMQ_VERSIONS)('an idle worker on BullMQ $version', ({ bullmq }) => {
+  test('leaves a delayed job overdue until its short commandTimeout is removed', async ({ onTestFinished }) => {
+    const { options } = await startLinkedServer(onTestFinished);
+    async function delayJob(name, connection) {
+      const errors = [];
+      const queue = new bullmq.Queue(name, { connection: options.producer });
+      const job = await queue.add('remind', {}, { delay: 8000 });
+      const worker = new bullmq.Worker(name, async () => {}, { connection, runRetryDelay: 50 });
+      worker.on('error', ({ message }) => errors.push(message));
+      onTestFinished(() => Promise.all([worker.close(true), queue.close()]));
+      return { job, errors };
+    }
+    const withTimeout = await delayJob('short', { ...options.worker, commandTimeout: options.producer.commandTimeout });
+    const without = await delayJob('none', options.worker);
+
+    await until(() => without.job.isCompleted());
+    const count = withTimeout.errors.length;
+    // By the second timeout from now, the worker has been through a whole wait that began after the due time.
+    await until(() => withTimeout.errors.length >= count + 2);
+    expect(await withTimeout.job.getState()).toBe('delayed');
+    expect([new Set(withTimeout.errors), without.errors]).toEqual([new Set(['Command timed out']), []]);
+  });
+});
+
 describe.concurrent('socketTimeout after one dropped connection', () => {
   const socketTimeout = 3000;
 

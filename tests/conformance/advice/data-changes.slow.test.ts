@@ -24,8 +24,7 @@ import {
   deleteDelayedJobs,
   recreateScheduler,
   removeExpiredJobs,
-  replaceFlow,
-  restoreJob,
+  restoreLostJobs,
   retryIfReady,
 } from '../../helpers/remedies.ts';
 import { ADVICE_TEXT, loadCode } from './advice-text.ts';
@@ -97,15 +96,31 @@ async function interruptEachKind(interrupt, options = {}): Promise<void> {
 
 const LOST_JOBS: readonly Advice[] = [
   {
-    title: 'an evicted job is removed and added again',
+    // This row only ties the steps to their wording. Their cases are in `lost-jobs.slow.test.ts`.
+    title: 'an evicted job is restored, and the survivors are left alone',
     says: {
-      'note jobs-vanish':
-        'restart or failover, skip to step 4…Unless another job now has its id, call `queue.remove(id)`…repeat this step…`queue.removeDeduplicationKey()`…only if its work wasn’t done…or give it one',
+      'note jobs-vanish': [
+        'add a billion to the id counter with `INCRBY`',
+        'first wait as long as your slowest one takes',
+        'returns that same job and its state isn’t `unknown`…An empty job with no name is only a leftover',
+        '`completed` although your records say that its work wasn’t done',
+        '`queue.remove(id)`…after a restart or failover, or if another job has that id…wait and repeat the step',
+        'only if the work still needs doing',
+        'its original options…the time that is left…If it had no `jobId`, derive one…Save that id in the record',
+        'Ignore it if deduplication dropped it',
+        'unless the cause was a restart or failover, also call `queue.removeDeduplicationKey(key)` if…this job’s id',
+        'a later one has superseded…leave out `deduplication` if it has a `ttl` and no `replace`',
+        '[recreate the scheduler]…declare it again from your code',
+        'a missing job still needs to run…when every child is `completed` or missing…failed its last attempt',
+        'keep its queues paused…`queue.remove()`, parents first…Never remove an id that another job has',
+        'add the whole flow again…record its new ids',
+      ].join('…'),
     },
     async follow() {
-      const job = await app.add('sync', THROTTLED);
+      await app.add('sync', THROTTLED);
       await app.redis('DEL bull:mail:sync');
-      await restoreJob(app.queue, job);
+      await app.redis('INCRBY bull:mail:id 1000000000');
+      await restoreLostJobs(app.queue, app.records);
     },
     outcome: alsoRuns('sync'),
   },
@@ -117,21 +132,27 @@ const LOST_JOBS: readonly Advice[] = [
       await app.redis('ZREM bull:mail:delayed example records');
       await applyFix('fix-recover-lost-jobs', { queue: app.queue, ids: ['example'] });
       expect(await app.job('example')).toMatchObject({ delay: DAY });
-      await restoreJob(app.queue, { ...(await app.job('records')), opts: { jobId: 'records', delay: HOUR } });
+      app.records.job('records').dueAt = Date.now() + HOUR;
+      await restoreLostJobs(app.queue, app.records);
     },
     outcome: alsoRuns('records'),
   },
   {
-    title: 'an evicted scheduler and global concurrency are declared again',
+    title: 'an evicted scheduler and global limits are declared again',
     says: { 'note jobs-vanish': 'Declare any lost schedulers and global limits again…due time has passed' },
     async follow() {
       const upsert = () => app.queue.upsertJobScheduler('hourly', HOURLY, TEMPLATE);
-      await app.queue.setGlobalConcurrency(1);
-      await app.queue.setGlobalRateLimit(100, 1000);
+      const setLimits = () => Promise.all([app.queue.setGlobalConcurrency(1), app.queue.setGlobalRateLimit(100, 1000)]);
+      const getLimits = () => Promise.all([app.queue.getGlobalConcurrency(), app.queue.getGlobalRateLimit()]);
+      await setLimits();
       await app.redis('DEL bull:mail:meta bull:mail:repeat bull:mail:repeat:hourly');
-      expect(await app.queue.getGlobalRateLimit()).toBeNull();
-      expect(await app.queue.getGlobalConcurrency()).toBeNull();
-      await app.queue.setGlobalConcurrency(1);
+      expect(await getLimits()).toEqual([null, null]);
+      await setLimits();
+      expect(await getLimits()).toEqual([1, { max: 100, duration: 1000 }]);
+      const second = app.openWorker();
+      await app.run(async () => {
+        expect(await takeJob(second)).toBeUndefined();
+      });
       await expect(upsert()).rejects.toThrow('job ID already exists');
       setClock('01:00');
       await app.run();
@@ -139,27 +160,9 @@ const LOST_JOBS: readonly Advice[] = [
       await upsert();
     },
   },
-  ...['order', 'pack', 'pay'].map((id): Advice => {
-    const flow = step('order', {}, [step('pack', {}, [step('pay')])]);
-    return {
-      title: `a nested flow that has lost ${id} is replaced`,
-      says: {
-        'note jobs-vanish':
-          '[Cancel the flow]…Before you resume…`queue.remove()`, parents first…Add the whole flow again',
-      },
-      flow,
-      async follow() {
-        await app.redis(`DEL bull:mail:${id}`);
-        await replaceFlow(app.queue, flow, () => app.addFlow(flow));
-      },
-    };
-  }),
   {
     title: 'a job of each kind is restored after a script fails',
-    says: {
-      'note atomic-not-rollback': 'delete the bad key…[restore it]',
-      'note jobs-vanish': '0 if the job is overdue…[recreate the scheduler]…repeats any children',
-    },
+    says: { 'note atomic-not-rollback': 'delete the bad key…[restore it]' },
     flow: orderFlow({}, DELAYED),
     async follow() {
       await app.run();
@@ -169,11 +172,7 @@ const LOST_JOBS: readonly Advice[] = [
       await expect(app.run()).rejects.toThrow('WRONGTYPE');
       await app.redis('DEL bull:mail:events');
       for (const id of ['later', NEXT_RUN, 'pack']) expect(await app.queue.getJobState(id)).toBe('unknown');
-      const { name, data, opts } = await app.job('later');
-      await app.queue.remove('later');
-      await app.queue.add(name, data, { ...opts, delay: 0 });
-      await reviveScheduler();
-      await replaceFlow(app.queue, orderFlow(), () => app.addFlow());
+      await restoreLostJobs(app.queue, app.records);
     },
     outcome: { ...alsoRuns('first'), scheduler: ['02:00', '03:00'], flow: ['pay', 'pay', 'pack', 'order'] },
   },
@@ -308,7 +307,8 @@ const SCHEDULERS: readonly Advice[] = [
   {
     title: 'a repeatable job from BullMQ 4 is revived, and then removed',
     says: {
-      'note zrem-kills-schedule': 'use your original `queue.add()`…add the job again with the same `repeat` options',
+      'note zrem-kills-schedule':
+        'use your original `queue.add()`…Remove `immediately`…add the job again with the same `repeat` options',
       'note schedule-wont-go-away': '`queue.removeRepeatableByKey(key)`',
     },
     async follow() {
@@ -457,7 +457,7 @@ const FAILURES: readonly Advice[] = [
       'note failed-child-siblings': '[cancel the whole flow]',
     },
     flow: orderFlow({}, DELAYED),
-    follow: () => app.fail('pay').then(() => cancelFlow(app.queue, orderFlow())),
+    follow: () => app.fail('pay').then(() => cancelFlow(app.queue, ['order', 'pay', 'pack'])),
     outcome: { flow: [] },
   },
   {
@@ -824,7 +824,8 @@ const CLEANING: readonly Advice[] = [
     title: 'the server gets more memory, noeviction and AOF, and a refused job is added again',
     says: {
       'message out-of-memory': 'add any refused jobs again',
-      'shared advice': '`CONFIG SET maxmemory-policy noeviction`…`CONFIG SET appendonly yes`',
+      'shared advice': '`CONFIG SET maxmemory-policy noeviction`',
+      'lesson production/connections': '`CONFIG SET appendonly yes`',
     },
     async follow() {
       await app.redis('CONFIG SET maxmemory 1');

@@ -1,21 +1,20 @@
 /** The production advice, followed on a primary whose replica later takes over, with a worker running. */
-import { cpSync, mkdtempSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { Redis } from 'ioredis';
 import { describe, expect } from 'vitest';
 import { DAY } from '#lib/time.ts';
 import {
-  crash,
   test,
   through,
   turnOnAof,
   until,
   untilAofIsWritten,
+  untilInfo,
   untilReplicated,
 } from '../../helpers/deployment.ts';
 import { BULLMQ_VERSIONS } from '../../helpers/lived-in-queue.ts';
 import { loadRecipe } from '../../helpers/recipe.ts';
-import { replaceFlow, restoreJob } from '../../helpers/remedies.ts';
-import { step } from './mixed-queue.ts';
 
 const connectionOptions = loadRecipe('connection-settings');
 const folderOf = (server) => dirname(server.socketPath);
@@ -28,27 +27,14 @@ async function addReminders(queue, count, data = {}) {
 /** Stops a server cleanly, and keeps its files. The command has no reply. */
 const shutDown = (server) => server.call('SHUTDOWN', 'SAVE').catch(() => {});
 
-async function runAll(app, queue) {
-  const jobs = await queue.getDelayed();
-  for (const job of jobs) await job.promote();
-  await until(() => app.ran.length === jobs.length);
-  return app.ran.toSorted();
-}
-
 describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
   /** Starts a pair of servers, and a producer and a worker that reach the primary through one endpoint. */
   async function deploy(app, ...settings) {
     app.bullmq = bullmq;
-    const pair = await app.replicatedPair(...settings);
-    const endpoint = await app.link(pair.primary);
-    const queue = app.queue(through(endpoint));
-    await Promise.all([queue.waitUntilReady(), app.worker(through(endpoint)).waitUntilReady()]);
-    async function reconnectTo(server) {
-      endpoint.cut();
-      endpoint.routeTo(server.socketPath);
-      await queue.count();
-    }
-    return { ...pair, endpoint, queue, reconnectTo };
+    const servers = await app.pairWithEndpoint(...settings);
+    const worker = app.worker(through(servers.endpoint));
+    await worker.waitUntilReady();
+    return { ...servers, worker };
   }
 
   test.for([
@@ -78,18 +64,32 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
   );
 
   test.for([
-    ['an empty directory', 0, false],
-    ['a copy of its directory', 500, true],
-  ])('moving the primary to %s keeps %i of 500 jobs', async ([, kept, copies], { app }) => {
-    const { primary, replica, link, queue, reconnectTo } = await deploy(app);
+    ['after its container has stopped', 0, ['stopClients', 'stopContainer', 'copy']],
+    ['before its clients have stopped', 500, ['copy', 'stopClients', 'stopContainer']],
+    ['while it is running without clients', 510, ['stopClients', 'copy', 'stopContainer']],
+  ])('copying the primary’s data directory %s keeps %i of 510 jobs', async ([, kept, order], { app }) => {
+    const { primary, replica, link, queue, worker } = await deploy(app);
     await addReminders(queue, 500);
     for (const server of [primary, replica]) await turnOnAof(server);
-    await shutDown(primary);
     const volume = mkdtempSync(join(folderOf(replica), 'volume-'));
-    if (copies) cpSync(folderOf(primary), volume, { recursive: true });
+    const steps = {
+      async stopClients() {
+        await addReminders(queue, 510);
+        await Promise.all([queue.close(), worker.close()]);
+        await untilAofIsWritten(primary);
+        // On a busy disk, Redis postpones writing to the log.
+        await untilInfo(primary, 'aof_buffer_length:0');
+      },
+      async stopContainer() {
+        await shutDown(primary);
+        for (const name of readdirSync(folderOf(primary))) rmSync(join(folderOf(primary), name), { recursive: true });
+      },
+      copy: () => cpSync(folderOf(primary), volume, { recursive: true, filter: (path) => path !== primary.socketPath }),
+    };
+    for (const step of order) await steps[step]();
+
     const moved = await app.server('--appendonly', 'yes', '--dir', volume);
     link.routeTo(moved.socketPath);
-    await reconnectTo(moved);
     await untilReplicated(moved, replica);
     await untilAofIsWritten(replica);
     expect([await countReminders(moved), await countReminders(replica)]).toEqual([kept, kept]);
@@ -117,83 +117,27 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     expect({ hasEveryJob: (await countReminders(replica)) === 1000, reply }).toMatchObject(expected);
   });
 
-  describe.each(['failover', 'crash'])('after a %s', (outage) => {
-    /** Adds a job that survives the outage, one that it loses and one after it, and returns the reader's records. */
-    async function loseJob(app, hasOwnIds = false) {
-      const { primary, replica, link, queue, reconnectTo } = await deploy(app);
-      const add = (name) =>
-        queue.add(name, { name }, { delay: DAY, deduplication: { id: name }, ...(hasOwnIds && { jobId: name }) });
-      const older = await add('older');
-      await untilReplicated(primary, replica);
-      await primary.call('SAVE');
-      link.cut();
-      const lost = await add('lost');
-      await crash(primary);
-      if (outage === 'failover') await replica.call('REPLICAOF', 'NO', 'ONE');
-      await reconnectTo(outage === 'failover' ? replica : await app.server('--dir', folderOf(primary)));
-      const newer = await add('newer');
-      expect(await queue.getDelayedCount()).toBe(2);
-      return { queue, older, lost, newer };
-    }
-
-    test('removing a lost job’s id deletes a newer job', async ({ app }) => {
-      const { queue, lost } = await loseJob(app);
-      await queue.remove(lost.id);
-      await queue.add(lost.name, lost.data, lost.opts);
-      expect(await runAll(app, queue)).toEqual(['lost', 'older']);
-    });
-
-    test('the restore steps keep the newer job', async ({ app }) => {
-      const { queue, lost } = await loseJob(app);
-      await restoreJob(queue, lost, { isAfterFailover: true });
-      expect(await runAll(app, queue)).toEqual(['lost', 'newer', 'older']);
-    });
-
-    test('adding every unfinished job again with its jobId runs each one once', async ({ app }) => {
-      const { queue, ...records } = await loseJob(app, true);
-      for (const { id, name, data } of Object.values(records)) await queue.add(name, data, { jobId: id, delay: DAY });
-      expect(await runAll(app, queue)).toEqual(['lost', 'newer', 'older']);
-    });
-  });
-
-  test('a nested flow that a failover lost runs in order when it is restored under a rate limit', async ({ app }) => {
-    const { primary, replica, link, endpoint, queue, reconnectTo } = await deploy(app);
-    const flows = app.own(new bullmq.FlowProducer({ connection: through(endpoint) }), (client) => client.close());
-    flows.on('error', () => {});
-    const flow = step('order', {}, [step('pack', {}, [step('pay', { delay: DAY })])]);
-    await queue.setGlobalRateLimit(1, 50);
-    await addReminders(queue, 20);
-    await untilReplicated(primary, replica);
-    link.cut();
-    await flows.add(flow);
-    await app.swapRoles(primary, replica);
-    await reconnectTo(replica);
-    expect(await queue.getJob('order')).toBeUndefined();
-
-    await queue.promoteJobs();
-    await replaceFlow(queue, flow, () => flows.add(flow));
-    await (await queue.getJob('pay')).promote();
-    await until(() => app.ran.includes('order'));
-    expect(app.ran).toEqual([...Array(20).fill('reminder'), 'pay', 'pack', 'order']);
-  });
-
-  test('a FlowProducer stays on the demoted server, and a new one reaches the primary', async ({ app }) => {
+  test('a FlowProducer stays on the demoted server, and a new one needs a new connection', async ({ app }) => {
     const { primary, replica, endpoint } = await deploy(app);
     const flow = { name: 'ship', queueName: 'orders', children: [{ name: 'charge', queueName: 'orders' }] };
-    const connection = connectionOptions(through(endpoint)).producer;
-    const createProducer = () => app.own(new bullmq.FlowProducer({ connection }), (flows) => flows.close());
+    const options = connectionOptions(through(endpoint)).producer;
+    const connect = () => app.own(new Redis(options), (client) => client.disconnect());
+    const createProducer = (connection) => app.own(new bullmq.FlowProducer({ connection }), (flows) => flows.close());
     const countFlows = () => replica.call('ZCARD', 'bull:orders:waiting-children');
-    const stale = createProducer();
-    await stale.add(flow);
+    const client = connect();
+    const stale = [createProducer(options), createProducer(client)];
+    for (const producer of stale) await producer.add(flow);
     await untilReplicated(primary, replica);
     endpoint.routeTo(replica.socketPath);
     await app.swapRoles(primary, replica);
 
-    for (let attempt = 0; attempt < 3; attempt++) await expect(stale.add(flow)).rejects.toThrow('READONLY');
-    const [{ status }] = await Promise.allSettled([stale.addBulk([flow])]);
-    expect(status).toBe(bullmq === BULLMQ_VERSIONS[0].bullmq ? 'fulfilled' : 'rejected');
-    expect(await countFlows()).toBe(1);
-    await createProducer().addBulk([flow]);
+    for (const producer of [...stale, createProducer(client)]) {
+      for (let attempt = 0; attempt < 3; attempt++) await expect(producer.add(flow)).rejects.toThrow('READONLY');
+      const [{ status }] = await Promise.allSettled([producer.addBulk([flow])]);
+      expect(status).toBe(bullmq === BULLMQ_VERSIONS[0].bullmq ? 'fulfilled' : 'rejected');
+    }
     expect(await countFlows()).toBe(2);
+    for (const connection of [options, connect()]) await createProducer(connection).addBulk([flow]);
+    expect(await countFlows()).toBe(4);
   });
 });

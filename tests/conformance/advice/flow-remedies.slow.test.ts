@@ -2,7 +2,7 @@
 import type { FlowJob, Job } from 'bullmq';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { BULLMQ_VERSIONS, LivedInQueue } from '../../helpers/lived-in-queue.ts';
-import { cancelFlow, replaceFlow, retryIfReady } from '../../helpers/remedies.ts';
+import { cancelFlow, retryIfReady } from '../../helpers/remedies.ts';
 import { closeAfterTest, step } from './mixed-queue.ts';
 
 const TRIP = step('trip', {}, [step('booking', {}, [step('flight'), step('hotel')])]);
@@ -156,7 +156,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
         await addFlow(flow);
         const [pay, pack] = [await takeJob(), await takeJob()];
         await pay.moveToFailed(new Error('declined'), 'token', false);
-        const cancelled = cancelFlow(app.queue, flow);
+        const cancelled = cancelFlow(app.queue, ['order', 'fulfil', 'pay', 'pack', 'post']);
         await vi.waitUntil(() => app.queue.isPaused());
         expect(await run()).toEqual([]);
         await pack.moveToCompleted(null, 'token', false);
@@ -177,16 +177,6 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
       expect(await app.runReadyJobs()).toMatchObject([{ id: 'order:42:credit', name: undefined }]);
     });
   });
-
-  test.each(['trip', 'booking', 'hotel', 'trip:unsuccessful', 'booking:dependencies'])(
-    'a nested flow that has lost the key %s runs once, in order, after it is replaced',
-    async (key) => {
-      expect(await app.redis.del(`bull:mail:${key}`)).toBe(1);
-      await replaceFlow(app.queue, TRIP, () => addFlow(TRIP));
-      expect(await run()).toEqual(['flight', 'hotel', 'booking', 'trip']);
-      expect(await app.redis.zscore('bull:mail:delayed', 'hotel')).toBeNull();
-    },
-  );
 
   test.each([
     ['overtakes priority 1 despite the queue’s default', {}, ['child', 'parent', 'urgent']],

@@ -1,197 +1,375 @@
-/** The field notes' steps for restoring lost jobs, on a queue that already holds data. */
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
-import { BULLMQ_VERSIONS, LivedInQueue, OVERDUE } from '../../helpers/lived-in-queue.ts';
-import { recreateScheduler, restoreJob } from '../../helpers/remedies.ts';
+/**
+ * Every test of “Restore lost jobs” in `jobs-vanish.mdx`, and of that note's fix for the id counter. The steps always go
+ * through all the records, which include survivors and finished jobs, with a worker running and a replica.
+ */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { describe, expect, vi } from 'vitest';
+import { DAY, HOUR } from '#lib/time.ts';
+import { test as deploymentTest, until } from '../../helpers/deployment.ts';
+import { BULLMQ_VERSIONS } from '../../helpers/lived-in-queue.ts';
+import { restoreLostJobs } from '../../helpers/remedies.ts';
+import { debounced, LATER, node, RecordedQueue, throttled } from './recorded-queue.ts';
 
-const HOUR = 3_600_000;
-const THROTTLED = { deduplication: { id: 'order', ttl: HOUR } };
-/** This date is in the past, so none of the queue's other delayed jobs become due. */
-const setClock = (time: string) => vi.spyOn(Date, 'now').mockReturnValue(Date.parse(`2020-01-01T${time}Z`));
+const OUTAGES = ['failover', 'restart'] as const;
 
-describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
-  let app: LivedInQueue;
-  beforeAll(async () => {
-    app = await LivedInQueue.start(bullmq);
+const withId = (name, opts = {}, ...children) => node(name, { jobId: name, ...opts }, ...children);
+const TRIP = withId('trip', {}, withId('booking', {}, withId('flight'), withId('hotel', LATER)));
+const TRIP_REPLACED = ['flight', 'flight', 'hotel', 'booking', 'trip'];
+
+/** Adds a job again from its record, with none of the other steps. */
+function addAgain(shop, name, options = {}) {
+  const { data, opts } = shop.records.job(name);
+  return shop.queue.add(name, data, { ...opts, ...options });
+}
+
+/** Adds jobs while the worker takes none, so that they can be lost from `wait`. */
+async function whileBusy(shop, action) {
+  await shop.queue.pause();
+  await action();
+  await shop.queue.resume();
+}
+
+/** Adds a job whose handler keeps running until the returned function is called. */
+async function startSlowJob(shop, name) {
+  const [started, finished] = [Promise.withResolvers(), Promise.withResolvers()];
+  shop.onStart = (job) => job.id === name && (started.resolve(), finished.promise);
+  await shop.add(name, { jobId: name });
+  await started.promise;
+  return finished.resolve;
+}
+
+async function addTrip(shop) {
+  await shop.addFlow(TRIP);
+  await shop.untilIdle();
+}
+
+/** The failover keeps `order` and its first child, but loses a second child and gives its id to a newer job. */
+async function losePartOfFlow(shop) {
+  const addLateChild = async (flow) => {
+    const { id, name } = await shop.queue.add('late', {}, { ...LATER, parent: { id: 'order', queue: 'bull:mail' } });
+    return { ...flow, children: [...flow.children, { id, name, children: [] }] };
+  };
+  await shop.addFlow(withId('order', {}, withId('pay', { delay: DAY - HOUR })));
+  const record = shop.records.flows.at(-1);
+  await shop.loseWrites('failover', async () => (record.top = await addLateChild(record.top)));
+  expect(await shop.add('newer', LATER)).toBe(record.top.children[1].id);
+  const addFlowAgain = record.addAgain;
+  record.addAgain = async () => addLateChild(await addFlowAgain());
+  return addFlowAgain;
+}
+
+describe.concurrent.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
+  const test = deploymentTest.extend({
+    shop: async ({ app }, provide) => provide(await RecordedQueue.start(app, bullmq)),
   });
-  beforeEach(async () => {
-    await app.reset();
-    await app.dropBacklog();
-    for (const id of Object.keys(OVERDUE)) await app.queue.removeJobScheduler(id);
-    setClock('20:30');
-  });
-  afterEach(() => vi.restoreAllMocks());
-  afterAll(() => app.stop());
 
-  async function runAll(): Promise<{ name: string; data: unknown }[]> {
-    const worker = app.startWorker();
-    const takeJob = () => worker.getNextJob('token', { block: false });
-    const runs = [];
-    for (let job = await takeJob(); job; job = await takeJob()) {
-      await job.moveToCompleted(null, 'token', false);
-      runs.push({ name: job.name, data: job.data });
+  describe('when nothing was lost', () => {
+    test('the steps change nothing', async ({ shop }) => {
+      expect(await shop.changesFrom(() => shop.restore())).toEqual({});
+      expect(await shop.finish()).toEqual([]);
+    });
+
+    test.for(OUTAGES)('the steps change nothing after a %s', async (outage, { shop }) => {
+      await shop.loseWrites(outage, () => {});
+      expect(await shop.changesFrom(() => shop.restore())).toEqual({});
+      expect(await shop.finish()).toEqual([]);
+    });
+
+    test('adding every unfinished job again repeats survivors, and runs stale and dropped jobs', async ({ shop }) => {
+      for (const { name, opts } of shop.records.jobs.filter((job) => shop.records.needsToRun(job.name))) {
+        if (opts.deduplication) await shop.queue.removeDeduplicationKey(opts.deduplication.id);
+        await addAgain(shop, name, { jobId: opts.jobId ?? `restored-${name}` });
+      }
+      const extra = ['alert-again', 'draft-1', 'draft-2', 'reminder', 'sync', 'sync-again'];
+      expect((await shop.finish()).toSorted()).toEqual(extra);
+    });
+
+    test('replacing a healthy flow repeats its completed child', async ({ shop }) => {
+      const [{ top, addAgain: addFlowAgain }] = shop.records.flows;
+      await shop.queue.remove(top.id);
+      await addFlowAgain();
+      expect(await shop.finish()).toEqual(['charge']);
+    });
+  });
+
+  describe.each(OUTAGES)('after a %s', (outage) => {
+    /** Loses a job, and gives its automatic id to a newer one. */
+    async function reuseId(shop, options = {}) {
+      await shop.loseWrites(outage, () => shop.add('lost', { ...LATER, ...options }));
+      const id = await shop.add('newer', { ...LATER, ...options });
+      expect(shop.records.job('lost').id).toBe(id);
+      return id;
     }
-    return runs;
-  }
 
-  /** Makes the sweep at 21:01 fail after its first job, which then runs. Every other due job is lost. */
-  async function failSweep(): Promise<void> {
-    await app.queue.add('first', {}, { delay: 1 });
-    setClock('21:01');
-    await app.redis.set('bull:mail:events', 'oops');
-    await expect(runAll()).rejects.toThrow('WRONGTYPE');
-    await app.redis.del('bull:mail:events');
-    expect(await runAll()).toEqual([{ name: 'first', data: {} }]);
-  }
+    test('removing a lost job’s id deletes a newer job', async ({ shop }) => {
+      await shop.queue.remove(await reuseId(shop));
+      await addAgain(shop, 'lost');
+      expect(await shop.finish()).toEqual(['lost']);
+    });
 
-  async function isLost(id: string): Promise<boolean> {
-    const job = await app.queue.getJob(id);
-    return (await app.queue.getJobState(id)) === 'unknown' && job !== undefined && !job.finishedOn;
-  }
+    test('the steps add only the lost jobs, with their options and due times', async ({ shop }) => {
+      await shop.loseWrites(outage, async () => {
+        await shop.add('lost', { ...LATER, priority: 5, attempts: 3 });
+        await shop.add('named', { ...LATER, jobId: 'named' });
+        await shop.add('done');
+        await shop.untilIdle();
+      });
+      await shop.add('newer', LATER);
+      shop.records.job('lost').dueAt -= HOUR;
+      const added = { 'mail:restored-lost': 'new → delayed', 'mail:named': 'new → delayed' };
+      expect(await shop.changesFrom(() => shop.restore())).toEqual(added);
+      const { timestamp, delay, opts, data } = await shop.queue.getJob('restored-lost');
+      expect((timestamp + delay) / HOUR).toBeCloseTo(shop.records.job('lost').dueAt / HOUR);
+      expect({ opts, data }).toMatchObject({ opts: { priority: 5, attempts: 3 }, data: { for: 'lost' } });
+      expect((await shop.finish()).toSorted()).toEqual(['done', 'lost', 'named', 'newer']);
+    });
 
-  async function addFlow(): Promise<void> {
-    const flows = new bullmq.FlowProducer(app.options);
-    const children = [
-      { name: 'box', queueName: 'mail' },
-      { name: 'label', queueName: 'mail', opts: { jobId: 'label', delay: 1000 } },
-    ];
-    await flows.add({ name: 'pack', queueName: 'mail', opts: { jobId: 'pack' }, children });
-    await flows.close();
-  }
+    test.for([
+      ['its old id deletes a newer job', true, ['lost']],
+      ['the id in its record keeps the newer job', false, ['newer']],
+    ])('cancelling a restored job by %s', async ([, usesOldId, runs], { shop }) => {
+      const oldId = await reuseId(shop);
+      await shop.restore();
+      await shop.queue.remove(usesOldId ? oldId : shop.records.job('lost').id);
+      expect(await shop.finish()).toEqual(runs);
+    });
 
-  test('a job in any state, or one that was removed, does not count as lost', async () => {
-    await app.queue.remove('delayed-2');
-    await app.redis.zrem('bull:mail:completed', 'completed-2');
-    const ids = ['active-1', 'delayed-1', 'delayed-2', 'completed-1', 'completed-2', 'failed-1', 'ship'];
-    expect(await Promise.all(ids.map(isLost))).not.toContain(true);
+    test.for([
+      ['deletes', false, ['lost']],
+      ['is skipped, which keeps', true, ['lost', 'newer']],
+    ])(
+      'step 1 %s a job that takes the id just after the reader’s check',
+      async ([, isAfterFailover, runs], { shop }) => {
+        await shop.loseWrites(outage, () => shop.add('lost', LATER));
+        const { queue, records } = shop;
+        const lostId = records.job('lost').id;
+        const addNewer = vi.fn(() => queue.add('newer', {}, LATER));
+        const racing = Object.create(queue);
+        racing.remove = async (id) => (id === lostId && (await addNewer()), queue.remove(id));
+        await restoreLostJobs(racing, records, { isAfterFailover });
+        if (addNewer.mock.calls.length === 0) await addNewer();
+        expect((await shop.finish()).toSorted()).toEqual(runs);
+      },
+    );
+
+    test('the steps keep the deduplication key of a newer job that has the lost job’s id', async ({ shop }) => {
+      await reuseId(shop, { deduplication: { id: 'refresh' } });
+      await shop.restore();
+      expect(await shop.finish()).toEqual(['newer']);
+    });
+
+    test('a lost debounced job replaces its successor if it is added again', async ({ shop }) => {
+      await shop.loseWrites(outage, () => shop.add('edit-1', debounced('edit')));
+      await shop.add('edit-2', debounced('edit'));
+      await addAgain(shop, 'edit-1', { jobId: 'restored-edit-1' });
+      expect(await shop.finish()).toEqual(['edit-1']);
+    });
+
+    test('the steps run only the latest debounced job, whether it survived or not', async ({ shop }) => {
+      await shop.add('note-1', debounced('note'));
+      await shop.loseWrites(outage, async () => {
+        await shop.add('edit-1', debounced('edit'));
+        for (const name of ['note-2', 'note-3']) await shop.add(name, debounced('note'));
+      });
+      await shop.add('edit-2', debounced('edit'));
+      await shop.restore();
+      expect((await shop.finish()).toSorted()).toEqual(['edit-2', 'note-3']);
+    });
+
+    test('the steps restore a throttled job in a later window, but not the adds that it dropped', async ({ shop }) => {
+      await shop.loseWrites(outage, async () => {
+        for (const name of ['ping-1', 'ping-2']) await shop.add(name, { ...LATER, ...throttled('ping') });
+      });
+      await shop.add('other');
+      await shop.add('ping-3', { ...LATER, ...throttled('ping') });
+      await shop.restore();
+      expect((await shop.finish()).toSorted()).toEqual(['other', 'ping-1', 'ping-3']);
+    });
+
+    test.for([
+      ['twice if it is added again immediately', (shop) => addAgain(shop, 'slow'), ['slow', 'slow']],
+      ['once if the reader waits for it', (shop) => shop.restore(), ['slow']],
+    ])('a lost job whose handler is still running does its work %s', async ([, restore, runs], { shop }) => {
+      let finishJob;
+      await shop.loseWrites(outage, async () => (finishJob = await startSlowJob(shop, 'slow')));
+      const restoring = restore(shop);
+      // Long enough for the steps to reach the job if they didn't wait.
+      await Promise.race([restoring, sleep(500)]);
+      finishJob();
+      await restoring;
+      expect(await shop.finish()).toEqual(runs);
+    });
   });
 
-  test.each([
-    {},
-    { jobId: 't:1:o' },
-    { priority: 5, attempts: 3 },
-    { deduplication: { id: 'order' } },
-    { jobId: 'order', ...THROTTLED },
-  ])('an ordinary job runs once after it is removed and added again: %j', async (options) => {
-    const { id } = await app.queue.add('order', { n: 1 }, { ...options, delay: 1000 });
-    await failSweep();
-    expect(await isLost(id!)).toBe(true);
-    const job = (await app.queue.getJob(id!))!;
-    await app.queue.remove(id!);
-    const added = await app.queue.add(job.name, job.data, { ...job.opts, delay: 0 });
-    expect((await app.queue.getJob(added.id!))!.opts).toMatchObject(options);
-    expect(await runAll()).toEqual([{ name: 'order', data: { n: 1 } }]);
+  describe('after eviction', () => {
+    test.for([{}, { jobId: 't:1:o' }, { deduplication: { id: 'order' } }, throttled('order'), debounced('order')])(
+      'a job runs once whether it lost its hash or its entry in delayed: %j',
+      async (options, { shop }) => {
+        await shop.evict(await shop.add('order', { ...options, ...LATER }));
+        await shop.restore();
+        await shop.evict('delayed');
+        await shop.restore();
+        // The set also held the last child of an older flow, so its first child runs again.
+        expect((await shop.finish()).toSorted()).toEqual(['charge', 'order']);
+      },
+    );
+
+    test.for([
+      ['twice if it is only added again', {}, (shop) => addAgain(shop, 'order'), 2],
+      ['never if its deduplication key is left', throttled('order'), (shop) => addAgain(shop, 'order'), 0],
+      ['once after the steps', { deduplication: { id: 'order' } }, (shop) => shop.restore(), 1],
+    ])('a waiting job that lost its hash runs %s', async ([, options, restore, runs], { shop }) => {
+      await whileBusy(shop, async () => {
+        await shop.evict(await shop.add('order', { jobId: 'order', ...options }));
+        await restore(shop);
+      });
+      expect(await shop.finish()).toEqual(Array(runs).fill('order'));
+    });
+
+    test('a job is restored although its empty leftover has run', async ({ shop }) => {
+      await whileBusy(shop, async () => shop.evict(await shop.add('order', { jobId: 'order' })));
+      await shop.untilIdle();
+      await shop.restore();
+      expect(await shop.finish()).toEqual(['order']);
+    });
+
+    test.for([
+      ['is lost if it is added although remove() returned 0', (shop) => addAgain(shop, 'order'), []],
+      ['runs once if step 1 is repeated', (shop) => shop.restore(), ['order']],
+    ])('a job whose id a worker is holding %s', async ([, restore, runs], { app, shop }) => {
+      await shop.worker.pause();
+      await shop.evict(await shop.add('order', { jobId: 'order' }));
+      const other = app.worker({ path: shop.server.socketPath }, { autorun: false });
+      const empty = await other.getNextJob('token', { block: false });
+      expect(await shop.queue.remove('order')).toBe(0);
+      const restoring = restore(shop);
+      await Promise.race([restoring, sleep(500)]);
+      await empty.moveToCompleted(null, 'token', false);
+      await restoring;
+      await shop.worker.resume();
+      expect(await shop.finish()).toEqual(runs);
+    });
+
+    test('a job that lost its hash while it ran isn’t repeated, and stops blocking its duplicates', async ({
+      shop,
+    }) => {
+      const options = { deduplication: { id: 'order' } };
+      shop.onStart = ({ name }) => name === 'order' && shop.evict('order');
+      await shop.add('order', { jobId: 'order', ...options });
+      await until(() => shop.records.done.includes('order'));
+      // The worker no longer renews the lock, so it would expire within 30 seconds.
+      await shop.server.call('DEL', 'bull:mail:order:lock');
+      await shop.restore();
+      await shop.add('next-order', options);
+      expect(await shop.finish()).toEqual(['order', 'next-order']);
+    });
+
+    test.for([
+      ['its pending run', ['delayed']],
+      ['itself', ['repeat', 'repeat:digest', 'delayed']],
+    ])('a scheduler that lost %s gets one pending run', async ([, keys], { shop }) => {
+      await shop.evict(...keys);
+      await shop.restore();
+      await shop.drain();
+      const { next } = await shop.queue.getJobScheduler('digest');
+      expect(await shop.queue.getRanges(['delayed'], 0, -1)).toEqual([`repeat:digest:${next}`]);
+    });
   });
 
-  test.each([{ pattern: '0 * * * *' }, { every: HOUR, startDate: Date.parse('2020-01-01T21:00Z') }])(
-    'a scheduler whose due run was lost is found and revived: %j',
-    async (schedule) => {
-      await app.queue.upsertJobScheduler('report', schedule);
-      await failSweep();
-      const revived = [];
-      for (const { key, next } of await app.queue.getJobSchedulers()) {
-        if (!(await isLost(`repeat:${key}:${next}`))) continue;
-        await recreateScheduler(app.queue, key);
-        revived.push(key);
-      }
-      expect(revived).toEqual(['report']);
-      await runAll();
-      for (const time of ['22:02', '23:02']) {
-        setClock(time);
-        expect(await runAll()).toEqual([{ name: 'report', data: {} }]);
-      }
-    },
-  );
+  describe('after the id counter is evicted', () => {
+    const NEW_JOBS = ['a', 'b', 'c', 'd', 'e'];
 
-  test('removing a flow’s lost child lets its parent run without it', async () => {
-    await addFlow();
-    await runAll();
-    await failSweep();
-    await app.queue.remove('label');
-    expect(await runAll()).toEqual([{ name: 'pack', data: {} }]);
+    /** The new jobs get the ids 1 to 5 unless the counter has moved on. Job 1 has completed, and 5 is `reminder`. */
+    async function addNewJobs(shop) {
+      for (const name of NEW_JOBS) await shop.add(name, LATER);
+    }
+
+    test('a new job overwrites a survivor, and one with a completed job’s id is cleaned up', async ({ shop }) => {
+      await shop.evict('id');
+      await addNewJobs(shop);
+      expect(await shop.queue.getJobState(shop.records.job('a').id)).toBe('completed');
+      await shop.queue.clean(0, 1000, 'completed');
+      expect(await shop.finish()).toEqual(['b', 'c', 'd', 'e', 'lost reminder']);
+    });
+
+    test('adding a billion to the counter keeps new jobs and survivors apart', async ({ shop }) => {
+      await shop.evict('id');
+      await shop.server.call('INCRBY', 'bull:mail:id', '1000000000');
+      await addNewJobs(shop);
+      expect(shop.records.job('a').id).toBe('1000000001');
+      await shop.queue.clean(0, 1000, 'completed');
+      expect(await shop.finish()).toEqual(NEW_JOBS);
+    });
+
+    test('the steps restore jobs that had already collided, but leave an id that another job has', async ({ shop }) => {
+      await shop.evict('id');
+      await addNewJobs(shop);
+      await shop.server.call('INCRBY', 'bull:mail:id', '1000000000');
+      await shop.restore();
+      expect(await shop.queue.getJobs(['delayed'])).toEqual(
+        expect.arrayContaining([
+          expect.objectContaining({ name: 'e', id: '5' }),
+          expect.objectContaining({ name: 'reminder', id: 'restored-reminder' }),
+        ]),
+      );
+      await shop.queue.clean(0, 1000, 'completed');
+      expect((await shop.finish()).toSorted()).toEqual(NEW_JOBS);
+    });
   });
 
-  test.each([
-    ['a failed script', failSweep],
-    ['eviction', () => app.redis.del('bull:mail:label')],
-  ])('after %s, adding the whole flow again runs it in order and repeats its completed child', async (_, lose) => {
-    await addFlow();
-    expect(await runAll()).toEqual([{ name: 'box', data: {} }]);
-    await lose();
-    await app.queue.remove('pack');
-    await addFlow();
-    setClock('21:02');
-    expect((await runAll()).map(({ name }) => name)).toEqual(['box', 'label', 'pack']);
-  });
+  describe('a flow', () => {
+    test('runs without its lost child if that child is removed on its own', async ({ shop }) => {
+      await addTrip(shop);
+      await shop.server.call('ZREM', 'bull:mail:delayed', 'hotel');
+      await shop.queue.remove('hotel');
+      expect(await shop.finish()).toEqual(['flight', 'booking', 'trip']);
+    });
 
-  test.each([
-    ['twice if it is only added again', {}, [], 2],
-    ['once if it is removed first', {}, ['remove'], 1],
-    ['never if its deduplication key is left', THROTTLED, ['remove'], 0],
-    ['once if its key is removed too', THROTTLED, ['remove', 'removeDeduplicationKey'], 1],
-  ] as const)('a job whose hash was evicted runs %s', async (_, options, steps, runs) => {
-    const add = () => app.queue.add('order', { n: 1 }, { jobId: 'order', ...options });
-    await add();
-    await app.redis.del('bull:mail:order');
-    for (const step of steps) await app.queue[step]('order');
-    await add();
-    expect(await runAll()).toEqual(Array.from({ length: runs }, () => ({ name: 'order', data: { n: 1 } })));
-  });
+    test.for(['trip', 'booking', 'hotel'])('is replaced once after it loses the hash of %s', async (id, { shop }) => {
+      await addTrip(shop);
+      await shop.evict(id);
+      await shop.restore();
+      expect(await shop.finish()).toEqual(TRIP_REPLACED);
+    });
 
-  test.each([
-    ['is lost if it is added although remove() returned 0', false, []],
-    ['runs once if it is added after remove() has returned 1', true, [{ name: 'order', data: { n: 1 } }]],
-  ])('an evicted job whose id a worker is holding %s', async (_, waits, runs) => {
-    const add = () => app.queue.add('order', { n: 1 }, { jobId: 'order' });
-    await add();
-    await app.redis.del('bull:mail:order');
-    const empty = await app.startWorker().getNextJob('token', { block: false });
-    expect(await app.queue.remove('order')).toBe(0);
-    if (!waits) await add();
-    await empty.moveToCompleted(null, 'token', false);
-    if (waits && (await app.queue.remove('order')) === 1) await add();
-    expect(await runAll()).toEqual(runs);
-  });
+    test('is left alone if it only lost a child that had completed', async ({ shop }) => {
+      await addTrip(shop);
+      await shop.evict('flight');
+      await shop.restore();
+      expect(await shop.finish()).toEqual(['flight', 'hotel', 'booking', 'trip']);
+    });
 
-  test.each([
-    ['twice if it is restored regardless', false, 2],
-    ['once if the reader checks its work after removing it', true, 1],
-  ])('a job whose hash vanishes while it is running does its work %s', async (_, checks, expected) => {
-    const job = await app.queue.add('order', { n: 1 }, { jobId: 'order' });
-    const running = await app.startWorker().getNextJob('token', { block: false });
-    await app.redis.del('bull:mail:order');
-    const charged = [];
-    const restoring = restoreJob(app.queue, job, { isDone: () => checks && charged.length > 0 });
-    await expect(running.moveToCompleted(null, 'token', false)).rejects.toThrow('Missing key for job');
-    charged.push(running.data);
-    // The worker no longer renews the lock, so it would expire within 30 seconds.
-    expect(await app.redis.pexpire('bull:mail:order:lock', 1)).toBe(1);
-    await restoring;
-    expect([...charged, ...(await runAll())]).toHaveLength(expected);
-  });
+    test('is replaced by a later check if a lost link leaves its parent stuck', async ({ shop }) => {
+      await addTrip(shop);
+      await shop.evict('booking:dependencies');
+      await shop.restore();
+      expect(await shop.finish()).toEqual(['flight', 'hotel']);
+      await shop.restore();
+      expect(await shop.finish()).toEqual(['flight', 'hotel', 'flight', 'hotel', 'booking', 'trip']);
+    });
 
-  test.each([
-    ['deletes the newer job if the id is removed', true, [1]],
-    ['keeps both jobs if the id’s data is checked first', false, [2, 1]],
-  ])('after the id counter is evicted, restoring a job %s', async (_, removes, expected) => {
-    await app.redis.del('bull:mail:id');
-    const lost = await app.queue.add('order', { n: 1 }, THROTTLED);
-    await app.redis.del('bull:mail:id', 'bull:mail:wait', `bull:mail:${lost.id}`);
-    expect((await app.queue.add('order', { n: 2 })).id).toBe(lost.id);
-    if (removes) await app.queue.remove(lost.id!);
-    await restoreJob(app.queue, lost);
-    expect((await runAll()).map(({ data }) => data.n)).toEqual(expected);
-  });
+    test('is restored once, in order, when a failover loses all of it behind a rate limit', async ({ shop }) => {
+      const backlog = Array.from({ length: 10 }, (_, n) => `backlog-${n}`);
+      await shop.loseWrites('failover', () => shop.addFlow(node('order', {}, node('wrap', {}, node('pay', LATER)))));
+      await shop.queue.setGlobalRateLimit(1, 50);
+      for (const name of backlog) await shop.add(name);
+      await shop.restore();
+      await shop.restore();
+      expect(await shop.finish()).toEqual([...backlog, 'pay', 'wrap', 'order']);
+    });
 
-  test.each([
-    ['overwrites a surviving job if it gets an automatic id', (queue, job) => queue.add(job.name, job.data), 2],
-    ['leaves a surviving job alone if it is given a jobId', restoreJob, 1],
-  ])('after the id counter is evicted, a restored job %s', async (_, restore, stored) => {
-    await app.redis.del('bull:mail:id');
-    const survivor = await app.queue.add('order', { n: 1 }, { delay: HOUR });
-    const lost = await app.queue.add('order', { n: 2 });
-    await app.redis.del('bull:mail:id', 'bull:mail:wait', `bull:mail:${lost.id}`);
-    await restore(app.queue, lost);
-    expect(await runAll()).toEqual([{ name: 'order', data: { n: 2 } }]);
-    expect((await app.queue.getJob(survivor.id!))!.data).toEqual({ n: stored });
+    test('runs without a child that a failover lost, even if it is added again', async ({ shop }) => {
+      const addFlowAgain = await losePartOfFlow(shop);
+      await addFlowAgain();
+      expect(await shop.finish()).toEqual(['pay', 'order', 'newer']);
+    });
+
+    test('is replaced when a failover loses a child, and the job that took the child’s id is kept', async ({
+      shop,
+    }) => {
+      await losePartOfFlow(shop);
+      await shop.restore();
+      expect(await shop.finish()).toEqual(['pay', 'newer', 'late', 'order']);
+    });
   });
 });

@@ -2,6 +2,7 @@
 import { FlowProducer, Queue, Worker, type FlowJob, type Job, type JobsOptions, type WorkerOptions } from 'bullmq';
 import { onTestFinished, vi } from 'vitest';
 import type { RealRedis } from '../../helpers/real-redis.ts';
+import { Records } from '../../helpers/records.ts';
 
 /** The successful runs of each kind of job. A run whose data isn't its own is listed with that data. */
 export interface Outcome {
@@ -48,6 +49,7 @@ export class MixedQueue {
   readonly server: RealRedis;
   readonly options: { readonly connection: { readonly path: string }; readonly prefix: string };
   readonly queue: Queue;
+  readonly records = new Records();
   readonly #runs: { job: Job; time: string }[] = [];
   readonly #errors: string[] = [];
 
@@ -64,15 +66,15 @@ export class MixedQueue {
     await this.add('welcome');
     await this.add('urgent', { priority: 5 });
     await this.add('later', { delay: at('00:40') - Date.now() });
-    await this.queue.upsertJobScheduler('hourly', schedule, TEMPLATE);
+    await this.records.addScheduler(this.queue, 'hourly', schedule, TEMPLATE);
   }
 
   add(name: string, options: JobsOptions = {}): Promise<Job> {
-    return this.queue.add(name, { for: name }, { jobId: name, ...options });
+    return this.records.addJob(this.queue, name, { for: name }, { jobId: name, ...options });
   }
 
   async addFlow(flow = orderFlow()): Promise<void> {
-    await closeAfterTest(new FlowProducer(this.options)).add(flow);
+    await this.records.addFlow(closeAfterTest(new FlowProducer(this.options)), flow);
   }
 
   async job(id: string): Promise<Job> {
@@ -86,7 +88,7 @@ export class MixedQueue {
   /** Opens a worker that only takes a job when asked. */
   openWorker(options: Partial<WorkerOptions> = {}, handler?: Handler): Worker {
     const processor = async (job: Job): Promise<unknown> => {
-      const result = await handler?.(job, 'token');
+      const result = await this.records.track(job, async () => handler?.(job, 'token'));
       this.#runs.push({ job, time: new Date().toISOString().slice(11, 16) });
       return result;
     };

@@ -16,11 +16,12 @@ const PARAGRAPHS = FILES.flatMap((file) =>
 
 test.each([
   ['setting removeOnFail', /\b(?:set|use|need)\b[^.]*`removeOnFail`/i, /flow/],
-  ['turning on the AOF', /appendonly yes/, /`CONFIG SET appendonly yes` on the primary|^3\. /],
+  ['turning on the AOF', /appendonly yes/, /`CONFIG SET appendonly yes` on the primary|^4\. /],
   ['changing a server’s settings', /`CONFIG SET |\braise `maxmemory`/i, /every (?:replica|server)/],
-  ['moving the data directory', /persistent disk/, /stop Redis and copy it/],
+  ['moving the data directory', /persistent disk/, /stop every producer.*while Redis is running/],
   ['adding refused jobs again', /refused jobs again/, /only the missing/],
   ['reconnectOnError', /set `reconnectOnError` so|Both reconnect/, /FlowProducer/],
+  ['replacing a FlowProducer', /`FlowProducer`.*create a new one/, /with a new connection/],
   ['Celery’s visibility timeout', /raise `visibility_timeout`/, /broker_transport_options/],
   ['switching to noeviction', /\b(?:set|use|run|switch)\b[^.]*noeviction`/i, /(?:make|leave) room/i],
   ['cleaning in batches', /clean\(\w+, 1000, [^)]+\)` until/, /until it returns no ids/],
@@ -48,8 +49,7 @@ test.each([
 
 test.each([
   ['cleaning', /clean\(\w+, 1000, [^)]+\)` until|^ *Clean, then/, /frees .*ids and deduplication keys/],
-  ['adding lost jobs again', /lost jobs?\b[^.]* again|^\d\. Add the job again/, /only if its work wasn’t done/],
-  ['adding jobs again after a failover', /unfinished job again/, /their own `jobId`.*remove nothing/],
+  ['restoring jobs after a failover', /A job may be lost|unfinished job again/, /restore the missing ones/],
   ['failParentOnFailure', /`failParentOnFailure: true`/, /#retry-a-job-in-a-flow/],
   ['lowering maxLen', /events\.maxLen/, /skipMetasUpdate/],
   ['setGlobalRateLimit()', /setGlobalRateLimit/, /6\.7\.0 and earlier/],

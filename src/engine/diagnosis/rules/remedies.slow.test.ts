@@ -362,13 +362,14 @@ test.each(REMEDIES)('$rule.1: $name', async ({ rule: [, id], ...remedy }) => {
 
 /** Remedies that change the server’s settings, and so must leave every key as it is. */
 const SETTINGS = [
-  { owner: 'recentStart', id: 'recent-start', step: 'CONFIG SET appendonly' },
+  { id: 'recent-start', step: 'CONFIG SET appendonly', isLinked: true },
   { id: 'eviction-policy', step: 'CONFIG SET maxmemory-policy', cause: 'CONFIG SET maxmemory-policy allkeys-lru' },
 ];
 
-test.each(SETTINGS)('$id: $step changes no job', async ({ id, step, cause = 'PING' }) => {
+test.each(SETTINGS)('$id: $step changes no job', async ({ id, step, isLinked, cause = 'PING' }) => {
   await redis(cause);
-  const { fix } = (await diagnose()).find((found) => found.id === id);
+  const finding = (await diagnose()).find((found) => found.id === id);
+  const fix = isLinked ? readLinkedAdvice(finding.lesson) : finding.fix;
   const before = await takeInventory(real);
   await redis(new RegExp(`\`(${step} \\w+)\``).exec(fix)[1]);
   await vi.waitUntil(
@@ -380,11 +381,8 @@ test.each(SETTINGS)('$id: $step changes no job', async ({ id, step, cause = 'PIN
 });
 
 test('every step that changes data is followed by a test in this file', () => {
-  const followed = [
-    ...REMEDIES.filter(({ isLinked }) => !isLinked).flatMap(({ rule: [owner], steps }) =>
-      Object.keys(steps).map((step) => `${owner}: ${step}`),
-    ),
-    ...SETTINGS.flatMap(({ owner, step }) => (owner ? `${owner}: ${step}` : [])),
-  ];
+  const followed = REMEDIES.filter(({ isLinked }) => !isLinked).flatMap(({ rule: [owner], steps }) =>
+    Object.keys(steps).map((step) => `${owner}: ${step}`),
+  );
   expect(listAdvisedSteps()).toEqual([...new Set(followed)].toSorted());
 });
