@@ -65,7 +65,7 @@ test('three quick presses of Sweep make three sweeps, and nothing else can inter
   await button(figure, 'Pause').click();
   await expect(figure.getByRole('slider', { name: 'Batch size' })).toBeDisabled();
   await expect(figure.getByRole('switch', { name: '2500 jobs' })).toBeDisabled();
-  await expect(figure.locator('.card-status')).toContainText('A script is atomic');
+  await expect(figure.locator('.card-status')).toContainText('Changes must wait until the script ends.');
   await expectNoAxeViolations(page);
   await button(figure, 'Sweep').dblclick();
   await expect(sentence(figure)).toContainText('Sweep 3 found nothing');
