@@ -1,8 +1,9 @@
-/** How the prose and a figure work together: the dock, job names and the tab order. */
+/** How the prose and a figure work together: the dock, Back, job names and the tab order. */
+import { press } from '#course/figures/testing/contract.ts';
 import type { Locator, Page } from '@playwright/test';
 import { expectNoAxeViolations } from './axe.ts';
-import { openFigure } from './figures.ts';
-import { expect, test, withLargeText } from './fixtures.ts';
+import { contentOf, openFigure, stepOf } from './figures.ts';
+import { expect, test, wake, withLargeText } from './fixtures.ts';
 
 const LESSON = '/r4-03/zpopmin/';
 
@@ -125,6 +126,40 @@ test('the dock’s buttons close it or go to the figure', async ({ page }) => {
   await expect(page.locator('[data-dock]')).toHaveCount(0);
   await expect(page.locator('#zpopmin [data-main]')).toBeFocused();
   await expect(page.locator('#zpopmin [data-stage]')).toBeInViewport({ ratio: 0.99 });
+});
+
+test('Back returns to the reader’s own steps after two phrases', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const figure = await openFigure(page, 'zpopmin', LESSON);
+  for (const name of ['Pop one job', 'Pop one job', 'Pop one job', 'Add urgent']) await press(name)(figure);
+  const own = await contentOf(figure);
+  for (const name of ['a busy day', 'a call to ZPOPMIN']) await page.getByRole('link', { name }).click();
+  await expect(stepOf(figure)).toHaveText('Step 1 of 1');
+  await page.keyboard.press('Escape');
+
+  await press('Back')(figure);
+  await expect(stepOf(figure)).toHaveText('Step 4 of 4');
+  expect(await contentOf(figure)).toEqual(own);
+  await press('Back')(figure);
+  await expect(stepOf(figure)).toHaveText('Step 3 of 4');
+});
+
+test('a phrase that wakes its figure doesn’t count as the reader’s own steps', async ({ page }) => {
+  const { promise: released, resolve: release } = Promise.withResolvers();
+  await page.route(/_astro\/client\..*\.js$/, (route) => released.then(() => route.continue()));
+  await page.goto(LESSON, { waitUntil: 'domcontentloaded' });
+  const figure = page.locator('figure#zpopmin');
+  await page.getByRole('link', { name: 'a busy day' }).click();
+  await expect(page).toHaveURL(/zpopmin=1\.busy/);
+  await expect(figure).toHaveAttribute('data-step', '0');
+  release();
+  await wake(figure);
+  await expect(stepOf(figure)).toHaveText('Step 1 of 1');
+
+  await page.getByRole('link', { name: 'a call to ZPOPMIN' }).click();
+  await page.keyboard.press('Escape');
+  await press('Back')(figure);
+  await expect(stepOf(figure)).toHaveText('Step 0 of 1');
 });
 
 test('hovering over a job’s name highlights the job', async ({ page }) => {

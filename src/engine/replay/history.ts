@@ -5,6 +5,8 @@ export interface History {
   readonly log: readonly Action[];
   /** How many actions of the log are applied. */
   readonly position: number;
+  /** Set while the log is a phrase's and the reader has added no step. `undo` brings back any steps that it replaced. */
+  readonly phrase?: { readonly undo: (() => History) | undefined };
 }
 
 /** A history with the whole log applied. */
@@ -38,12 +40,13 @@ export function append(
 export function replaceLast(history: History, replace: (last: Action) => Action): History {
   const last = history.log[history.position - 1];
   const replacement = last && replace(last);
-  return replacement === last ? history : historyOf(appliedActions(history).with(history.position - 1, replacement!));
+  if (replacement === last) return history;
+  return { ...history, log: appliedActions(history).with(history.position - 1, replacement!) };
 }
 
 /** Applies the first `position` actions, clamped to the log. */
-export function seek({ log }: History, position: number): History {
-  return { log, position: Math.min(Math.max(position, 0), log.length) };
+export function seek(history: History, position: number): History {
+  return { ...history, position: Math.min(Math.max(position, 0), history.log.length) };
 }
 
 /** The length of the longest common prefix, comparing by identity. */

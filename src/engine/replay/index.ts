@@ -25,5 +25,4 @@ export type {
   Step,
 } from './scenario.ts';
 export { clockAction, commandAction, encodeSession, noteAction } from './session-link.ts';
-export type { Position } from './stepping.ts';
 export { TimeMachine, type View } from './time-machine.ts';

@@ -24,6 +24,12 @@ export class Openings {
     this.current = (isFromEarlierOpening(link) && this.#earlier) || this.#latest;
   }
 
+  /** Remembers the current opening. @returns a function that switches back to it */
+  readonly save = (): (() => void) => {
+    const { current } = this;
+    return () => void (this.current = current);
+  };
+
   /** Link text that replays a log on the current opening. */
   encode(log: readonly Action[]): string {
     return encodeLog(log, this.#earlier !== undefined && this.current === this.#latest);

@@ -59,6 +59,7 @@ export class Replay<State, Actions extends ActionArgs<Actions>> extends TimeMach
           openings.chooseFor(link);
           return decodeLog(scenario, link);
         },
+        saveOpening: openings.save,
         linkName: 'The link to this figure',
         substeps: substeps && { action: substeps.action, of: ({ frame }) => substeps.of(frame.state) },
       },

@@ -22,6 +22,8 @@ interface Status extends Position {
   readonly isBusy: boolean;
   /** Whether the reader asked to see the last step happen, rather than arriving at it through history or a link. */
   readonly isWatched: boolean;
+  /** Whether Back returns to the steps that a phrase replaced. */
+  readonly canUndoPhrase: boolean;
 }
 
 /** A snapshot to render. */
@@ -66,6 +68,7 @@ export class TimeMachine<Shown extends object> {
       problem: '',
       isBusy: false,
       isWatched: false,
+      canUndoPhrase: false,
     });
   }
 
@@ -95,7 +98,8 @@ export class TimeMachine<Shown extends object> {
 
   readonly goTo = (step: number): Pending => this.#navigate(() => this.#stepping.goTo(this.#history, step));
 
-  readonly back = (): Pending => this.#navigate(() => this.#stepping.back(this.#history, this.view().position));
+  readonly back = (): Pending =>
+    this.#navigate(() => this.#history.phrase?.undo?.() ?? this.#stepping.back(this.#history, this.view().position));
 
   readonly forward = (): Pending => this.#navigate(() => this.#stepping.forward(this.#history, this.view().position));
 
@@ -120,11 +124,29 @@ export class TimeMachine<Shown extends object> {
     });
   };
 
-  /** Opens link text as if the reader had just taken its last step, and announces the result. */
-  readonly show = (link: string): Pending => {
+  /**
+   * Opens a phrase's link text. Until the next step, Back returns to any steps that this replaces.
+   * @param isWatched whether to play and announce its last step, as if the reader had just taken it
+   */
+  readonly show = (link: string, isWatched = true): Pending => {
+    const restoreOpening = this.#source.saveOpening?.();
     const { log, problem } = this.#source.decode(link);
     if (problem !== undefined) return this.open(link);
-    return this.#replace(log, { isWatched: true, announce: (view) => this.#source.describe(view, 1) });
+    return this.#apply(() => {
+      const replaced = this.#markPause();
+      function undo(): History {
+        restoreOpening?.();
+        return replaced;
+      }
+      const phrase = replaced.phrase ?? { undo: replaced.log.length > 0 ? undo : undefined };
+      return {
+        history: { ...historyOf(log), phrase },
+        added: log.length,
+        isReplacement: true,
+        isWatched,
+        announce: (view) => (isWatched ? this.#source.describe(view, 1) : undefined),
+      };
+    });
   };
 
   /** Resolves once every change requested so far has been applied. */
@@ -140,7 +162,7 @@ export class TimeMachine<Shown extends object> {
     return replaceLast(this.#history, (last) => this.#source.markPause?.(last, next) ?? last);
   }
 
-  #replace(log: readonly Action[], extra: Pick<Change<Shown>, 'announce' | 'problem' | 'isWatched'>): Pending {
+  #replace(log: readonly Action[], extra: Pick<Change<Shown>, 'announce' | 'problem'>): Pending {
     return this.#apply(() => ({ history: historyOf(log), added: log.length, isReplacement: true, ...extra }));
   }
 
@@ -169,7 +191,8 @@ export class TimeMachine<Shown extends object> {
     let view = this.view();
     if (!stopped || isReplacement || stopped.at > firstNew) {
       this.#history = stopped ? seek(history, stopped.at) : history;
-      view = { ...view, ...shown, ...this.#stepping.position(this.#history, shown), isWatched };
+      const canUndoPhrase = history.phrase?.undo !== undefined;
+      view = { ...view, ...shown, ...this.#stepping.position(this.#history, shown), isWatched, canUndoPhrase };
     }
     this.#store.set({
       ...view,

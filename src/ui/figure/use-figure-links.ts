@@ -19,8 +19,11 @@ export function useFigureLinks(
 ): void {
   useEffect(() => {
     const requested = new URLSearchParams(window.location.search).get(id);
-    // A docked figure was woken by a phrase, whose event it missed.
-    if (requested !== null) (document.getElementById(id)?.querySelector('[data-dock]') ? show : open)(requested);
+    // A figure that was woken by a phrase has missed its event. It only plays the phrase if it is docked.
+    const phrases = document.querySelectorAll<HTMLElement>(`a[data-figure-to-show="${id}"]`);
+    if ([...phrases].some(({ dataset }) => dataset.state === requested))
+      show(requested!, Boolean(document.getElementById(id)?.querySelector('[data-dock]')));
+    else if (requested !== null) open(requested);
     const showPhrase = ({ detail }: CustomEvent<ShowDetail>): void => {
       if (detail.figure === id) show(detail.state);
     };
