@@ -223,6 +223,20 @@ test('shows one prompt at a time and remembers completed challenges', async ({ p
   await expect(figure.locator('[data-reached]')).toHaveAttribute('data-goal', 'on-time');
 });
 
+test('the count says “challenges” unless that would take room from the challenge', async ({ page }) => {
+  const figure = await openFigure(page, 'clock', '/r4/?clock=1.claim');
+  const count = figure.locator('.card-challenges > small');
+  const noun = count.getByText('challenges');
+  await count.scrollIntoViewIfNeeded();
+  await expect(count).toHaveText('0 of 2 challenges');
+  await expect(noun).toBeInViewport({ ratio: 0.9 });
+
+  await page.setViewportSize({ width: 320, height: 664 });
+  await count.scrollIntoViewIfNeeded();
+  await expect(count).toBeInViewport();
+  await expect(noun).not.toBeInViewport({ ratio: 0.1 });
+});
+
 test('a page chooses its figure’s challenges, and the embed has the default ones', async ({ page }) => {
   for (const [path, names] of [
     ['/r4-01/', ['restart-four', 'overtake']],

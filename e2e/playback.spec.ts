@@ -33,6 +33,12 @@ test('a race plays from its start, and reveals its outcome only at the end', { t
   await expect(figure).toHaveAttribute('data-step', '1');
 });
 
+test('Replay’s icon differs from those of Play and Reset', async ({ page }) => {
+  const figure = await openFigure(page, 'clock', '/r4/?clock=1.claim');
+  const icons = ['Replay', 'Play', 'Reset'].map((name) => button(figure, name).locator('path').getAttribute('d'));
+  expect(new Set(await Promise.all(icons)).size).toBe(3);
+});
+
 test('Back interrupts playback, and Forward and links show the final frame', async ({ page }) => {
   const figure = await openFigure(page, 'claim-race', LESSON);
   await figure.locator('[data-main]').click();

@@ -13,6 +13,7 @@ const PATHS = {
   options: 'M2 5h12M2 11h12M5.5 3v4m5 2v4',
   pause: 'M5.5 3v10m5-10v10',
   play: 'M5 3v10l8-5z',
+  replay: 'M11 1.5 13.5 4 11 6.5M13 4H5a2.5 2.5 0 0 0-2.5 2.5V7M5 14.5 2.5 12 5 9.5M3 12h8a2.5 2.5 0 0 0 2.5-2.5V9',
   reset: 'M3 2.5V6h3.5M3.2 6A5.2 5.2 0 1 1 3 9.5',
 } as const;
 

@@ -47,7 +47,11 @@ export function ChallengeList({ challenges, isHidden, onRestart }: ChallengeList
       {shown === undefined && (
         <span data-tone="success">{all.length > 1 ? 'All challenges' : 'Challenge'} complete.</span>
       )}
-      {all.length > 1 && <small>{`${done} of ${all.length}`}</small>}
+      {all.length > 1 && (
+        <small>
+          {`${done} of ${all.length}`} {shown !== undefined && <span>challenges</span>}
+        </small>
+      )}
     </div>
   );
 }

@@ -10,7 +10,7 @@ import type { Playable, Playback } from './use-playback.ts';
 const MAX_MARKS = 24;
 
 export interface PlayToggle {
-  readonly icon: 'play' | 'pause';
+  readonly icon: 'play' | 'pause' | 'replay';
   readonly label: string;
   readonly onClick: () => void;
 }
@@ -24,7 +24,8 @@ interface PlayerProps {
 /** What a play button does now. */
 export function describeToggle({ index, end, isPlaying, play, pause }: Playback<Playable>): PlayToggle {
   if (isPlaying) return { icon: 'pause', label: 'Pause', onClick: pause };
-  return { icon: 'play', label: index < end ? 'Resume' : 'Replay', onClick: play };
+  if (index < end) return { icon: 'play', label: 'Resume', onClick: play };
+  return { icon: 'replay', label: 'Replay', onClick: play };
 }
 
 /** Pause, scrub, step and speed. With nothing to play it is invisible but keeps its place, so the controls never move. */
