@@ -1,3 +1,7 @@
+/**
+ * The figure about the wait list, which goes before any priority. The README's “ZPOPMIN head” is in `../zpopmin/`.
+ * Released links contain this figure's id, so it keeps its name.
+ */
 import { enqueue, MAIL, takeJob, unpackPrioritized } from '#engine/queue/index.ts';
 import { scoredMembers, type ScoredMember, type Send } from '#engine/redis/index.ts';
 import { whole, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
