@@ -223,18 +223,25 @@ test('shows one prompt at a time and remembers completed challenges', async ({ p
   await expect(figure.locator('[data-reached]')).toHaveAttribute('data-goal', 'on-time');
 });
 
-test('the count says “challenges” unless that would take room from the challenge', async ({ page }) => {
+test('the count says “challenges” wherever that adds no line', async ({ page }) => {
   const figure = await openFigure(page, 'clock', '/r4/?clock=1.claim');
-  const count = figure.locator('.card-challenges > small');
-  const noun = count.getByText('challenges');
-  await count.scrollIntoViewIfNeeded();
-  await expect(count).toHaveText('0 of 2 challenges');
-  await expect(noun).toBeInViewport({ ratio: 0.9 });
+  const row = figure.locator('.card-challenges');
+  await expect(row.locator('small')).toHaveText('0 of 2 challenges', { useInnerText: true });
 
-  await page.setViewportSize({ width: 320, height: 664 });
-  await count.scrollIntoViewIfNeeded();
-  await expect(count).toBeInViewport();
-  await expect(noun).not.toBeInViewport({ ratio: 0.1 });
+  const outcomes = new Set();
+  for (let width = 320; width <= 480; width += 10) {
+    await page.setViewportSize({ width, height: 664 });
+    const { isShown, addsLine } = await row.evaluate(async (element) => {
+      await new Promise(requestAnimationFrame);
+      const noun = element.querySelector('small > span');
+      const { hidden } = noun;
+      const [withNoun, without] = [false, true].map((isHidden) => ((noun.hidden = isHidden), element.offsetHeight));
+      return { isShown: !hidden, addsLine: withNoun > without };
+    });
+    expect(isShown, `at ${width} px`).toBe(!addsLine);
+    outcomes.add(isShown);
+  }
+  expect(outcomes.size).toBe(2);
 });
 
 test('a page chooses its figure’s challenges, and the embed has the default ones', async ({ page }) => {

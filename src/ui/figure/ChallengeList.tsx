@@ -1,4 +1,4 @@
-import type { MouseEvent, ReactNode } from 'react';
+import { useLayoutEffect, useRef, type MouseEvent, type ReactNode } from 'react';
 import { Button } from '../controls/index.ts';
 import { Prose } from '../Prose.tsx';
 import { afterRestart, type Challenges } from './use-challenges.ts';
@@ -10,9 +10,27 @@ interface ChallengeListProps {
   readonly onRestart: () => void;
 }
 
+/** Shows the word after the count of challenges, unless that would make their row taller. */
+function showUnlessTaller(noun: HTMLElement): void {
+  const row = noun.closest<HTMLElement>('.card-challenges')!;
+  noun.hidden = true;
+  const height = row.offsetHeight;
+  noun.hidden = false;
+  noun.hidden = row.offsetHeight > height;
+}
+
 /** Shows one challenge: the one that the reader has just completed, or else the next. */
 export function ChallengeList({ challenges, isHidden, onRestart }: ChallengeListProps): ReactNode {
   const { all, current, shown, isLanding, needsReset } = challenges;
+  const noun = useRef<HTMLSpanElement>(null);
+  useLayoutEffect(() => {
+    if (isHidden || !noun.current) return;
+    const fit = (): void => showUnlessTaller(noun.current!);
+    fit();
+    addEventListener('resize', fit);
+    return () => removeEventListener('resize', fit);
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- they change the text that is measured
+  }, [isHidden, shown, current, needsReset]);
   if (all.length === 0) return null;
   function showNext({ currentTarget }: MouseEvent): void {
     // This button is about to be hidden.
@@ -49,7 +67,12 @@ export function ChallengeList({ challenges, isHidden, onRestart }: ChallengeList
       )}
       {all.length > 1 && (
         <small>
-          {`${done} of ${all.length}`} {shown !== undefined && <span>challenges</span>}
+          {`${done} of ${all.length}`}{' '}
+          {shown !== undefined && (
+            <span ref={noun} hidden>
+              challenges
+            </span>
+          )}
         </small>
       )}
     </div>
