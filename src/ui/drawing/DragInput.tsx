@@ -32,6 +32,8 @@ export interface Drag {
 
 interface DragInputProps extends Drag {
   readonly onDraggingChange?: (isDragging: boolean) => void;
+  /** Reports when the reader points at it, taps it or focuses it, and when they move on. */
+  readonly onPointedChange?: (isPointed: boolean) => void;
   /** The parent has an arrow on its left and on its right. A tap on one moves the value by this much. */
   readonly nudge?: number;
   /** Marks it as the primary action of a figure that has no button. */
@@ -55,7 +57,7 @@ function findArrow(handle: Element, clientX: number): number {
 /** Makes its parent draggable. Keyboards and screen readers get a native slider. */
 export function DragInput(props: DragInputProps): ReactNode {
   const { label, text, value, min, max, step = 1, scale, axis = 'x', onChange, onDraggingChange } = props;
-  const { nudge, snapTo = [], firstDrag, isOnlyControl, children } = props;
+  const { nudge, snapTo = [], firstDrag, isOnlyControl, onPointedChange, children } = props;
   const isEnabled = useEnabled();
   const zoom = use(StageContext)?.zoom ?? 1;
   const handle = useRef<HTMLSpanElement>(null);
@@ -84,6 +86,7 @@ export function DragInput(props: DragInputProps): ReactNode {
       handle.current!.querySelector('input')!.focus({ preventScroll: true });
       origin.current = undefined;
       onDraggingChange?.(true);
+      onPointedChange?.(true);
     },
     onMove(offset) {
       origin.current ??= { position: scale(value), scale };
@@ -111,6 +114,8 @@ export function DragInput(props: DragInputProps): ReactNode {
       data-axis={axis}
       data-touch={isArmed ? 'armed' : firstDrag}
       onPointerDown={isEnabled ? onPointerDown : undefined}
+      onPointerEnter={({ pointerType }) => pointerType === 'mouse' && onPointedChange?.(true)}
+      onPointerLeave={({ pointerType }) => pointerType === 'mouse' && onPointedChange?.(false)}
     >
       <input
         type="range"
@@ -120,8 +125,15 @@ export function DragInput(props: DragInputProps): ReactNode {
         {...{ value, min, max, step }}
         disabled={!isEnabled}
         onChange={(event) => onChange(event.currentTarget.valueAsNumber)}
-        onKeyDown={hideHint}
-        onBlur={() => setArmed(false)}
+        onKeyDown={({ key }) => {
+          hideHint();
+          onPointedChange?.(key !== 'Escape');
+        }}
+        onFocus={() => onPointedChange?.(true)}
+        onBlur={() => {
+          setArmed(false);
+          onPointedChange?.(false);
+        }}
       />
       {children}
     </span>

@@ -14,6 +14,7 @@ import { mean, range } from 'd3-array';
 import { useMemo, type ReactNode } from 'react';
 import {
   describeLateness,
+  dueRange,
   FIRST_SECOND,
   keyOf,
   LAST_SECOND,
@@ -78,6 +79,7 @@ export function Drawing({ frame, act, isMidway, width, simple }: DrawingProps<Cl
     due: second,
     state: stateWhileWaiting((now - second) * 1000),
     detail: describe(second, rank),
+    score: simple ? undefined : members[rank]!.score,
   });
   const finished = claimed.map((member, age): ClaimedJob => {
     const late = lateness[age]! / 1000;
@@ -100,6 +102,7 @@ export function Drawing({ frame, act, isMidway, width, simple }: DrawingProps<Cl
         now={now}
         clock={{
           format,
+          score: simple ? undefined : (time) => dueRange({ scoring, now: Math.floor(time) })[2],
           isMain: true,
           drag: {
             ...DRAG,

@@ -26,8 +26,9 @@ const moveAll = (second: number, jobs: string): string =>
     .map((job) => `.move-${job}-${1_706_648_400 + second}`)
     .join('');
 
-export const crowded = [
+const CROWDED = [
   '.drag-1706648400',
+  '.drag-1706648740',
   '.drag-1706649000',
   '.drag-1706648600.claim.drag-1706648650.claim.drag-1706648700',
   `.drag-1706648820${moveAll(230, 'backup')}`,
@@ -36,3 +37,5 @@ export const crowded = [
   `${moveAll(600, 'welcome invoice survey backup')}.play`,
   '.jobs-crowd.claim.drag-1706648900',
 ];
+
+export const crowded = [...CROWDED, ...['', ...CROWDED].map((state) => `.scoring-echomq${state}`)];

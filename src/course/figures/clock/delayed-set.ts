@@ -86,7 +86,10 @@ export function describeLateness(seconds: number, isClaimed: boolean): string {
   return isClaimed ? 'on time' : 'due now';
 }
 
-export function dueRange({ scoring, now }: Settings): readonly [key: string, min: string, max: number] {
+export function dueRange({
+  scoring,
+  now,
+}: Pick<Settings, 'scoring' | 'now'>): readonly [key: string, min: string, max: number] {
   return scoring === 'seconds' ? [keyOf(scoring), '-inf', now] : [keyOf(scoring), '0', dueBound(now * 1000)];
 }
 

@@ -34,6 +34,8 @@ export interface JobLook {
 export interface CharacterProps extends Point, JobLook {
   readonly name: string;
   readonly move?: Move | undefined;
+  /** Hides its labels, because something covers them. */
+  readonly isCovered?: boolean | undefined;
   /** Fades the job out on its way, because it is leaving the picture. */
   readonly isLeaving?: boolean | undefined;
   /** A `DragInput` or a `JobButton`, which covers the job's body. */
@@ -51,6 +53,7 @@ export function Character({
   x,
   y,
   move = GLIDE,
+  isCovered,
   isLeaving,
   drawBody,
   children,
@@ -94,6 +97,7 @@ export function Character({
           ref={labels}
           className={isInline ? 'job-labels is-inline' : 'job-labels'}
           style={nudge ? ({ '--nudge': `${Math.round(nudge)}px` } as CSSProperties) : undefined}
+          data-covered={isCovered || undefined}
           aria-hidden="true"
         >
           {note && current.note && <small className="job-note">{note}</small>}

@@ -11,6 +11,8 @@ export interface ClockOptions {
   readonly format: (time: number) => string;
   /** The word above the time, such as its day. Defaults to “now”. */
   readonly caption?: (time: number) => string;
+  /** The number that scores are compared with at a time. It follows the word “now” wherever it fits. */
+  readonly score?: ((time: number) => number) | undefined;
   /** Shifts a time into the zone that the hands show. Defaults to UTC. */
   readonly toLocal?: ((time: number) => number) | undefined;
   /** Whether dragging it is the first thing to try, in place of the primary button. */
@@ -27,6 +29,9 @@ export interface ClockOptions {
 /** How far the time is from the middle of the clock, and how wide it is, in px. */
 const READOUT = { wide: { gap: 52, width: 104 }, narrow: { gap: 44, width: 84 } };
 
+/** The width of a tabular digit, in em. */
+const DIGIT_EMS = 0.62;
+
 /** The seconds in one turn of each hand. The hands read the playhead as Unix seconds. */
 const HANDS = { hour: 43_200, minute: 3600, second: 60 };
 
@@ -36,11 +41,31 @@ function Hand({ kind, toLocal }: Pick<ClockOptions, 'toLocal'> & { readonly kind
   return <i ref={element} data-hand={kind} style={{ rotate: angle(time) }} />;
 }
 
+/**
+ * Fits “now” and its number beside the clock, shortening them if neither side has room.
+ * @returns the text, its side, and where it and the time under it start, in px
+ */
+function placeScore(
+  time: number,
+  score: (time: number) => number,
+  { x, width, isNarrow }: Measures,
+): { text: string; isLeft: boolean; starts: readonly [number, number] } {
+  const readout = READOUT[isNarrow ? 'narrow' : 'wide'];
+  // The number has tabular digits, so that it keeps its width as it counts.
+  const widthOf = (text: string): number => text.length * DIGIT_EMS * labelSize(isNarrow);
+  const [left, right] = [x(time) - readout.gap, width - x(time) - readout.gap];
+  const texts = [`now ${score(time)}`, String(score(time))];
+  const isLeft = widthOf(texts[0]!) > right && left > right;
+  const text = texts.find((each) => widthOf(each) <= (isLeft ? left : right)) ?? 'now';
+  return { text, isLeft, starts: isLeft ? [left - widthOf(text), left - readout.width] : [width, width] };
+}
+
 /** The due zone, and the clock on its line. They follow the playhead with transforms, which need no layout. */
 export function Clock({
   measures,
   format,
   caption,
+  score,
   toLocal,
   drag,
   isMain,
@@ -49,8 +74,12 @@ export function Clock({
   const now = use(PlayheadContext).time;
   const readout = READOUT[isNarrow ? 'narrow' : 'wide'];
   const y = header / 2 + 1;
-  const readoutX = (time: number): number =>
-    x(time) + readout.gap + readout.width <= width ? x(time) + readout.gap : x(time) - readout.gap - readout.width;
+  const isLeft = (time: number): boolean =>
+    score ? placeScore(time, score, measures).isLeft : x(time) + readout.gap + readout.width > width;
+  const readoutX = (time: number): number => x(time) + (isLeft(time) ? -readout.gap - readout.width : readout.gap);
+  const heading = score ? (time: number): string => placeScore(time, score, measures).text : caption;
+  const alignAt = (time: number): string => (score && isLeft(time) ? 'end' : 'start');
+  const [text] = usePlayhead<HTMLParagraphElement>(({ style }, time) => (style.alignItems = alignAt(time)));
   return (
     <>
       <Timed at={(time) => ({ x: x(time), y: 0 })} className="due-zone">
@@ -58,8 +87,8 @@ export function Clock({
         <i style={{ top: y, height: axis - y }} />
       </Timed>
       <Timed at={(time) => ({ x: readoutX(time), y })} className="clock-readout">
-        <p style={{ width: readout.width }} aria-hidden="true">
-          {caption ? <TimedText text={caption} /> : 'now'}
+        <p ref={text} style={{ width: readout.width, alignItems: alignAt(now) }} aria-hidden="true">
+          {heading ? <TimedText text={heading} /> : 'now'}
           <b>
             <TimedText text={format} />
           </b>
@@ -93,8 +122,9 @@ export function Clock({
 export function DueHeading({
   due,
   now,
+  score,
   measures,
-}: {
+}: Pick<ClockOptions, 'score'> & {
   readonly due: number;
   readonly now: number;
   readonly measures: Measures;
@@ -104,14 +134,16 @@ export function DueHeading({
   const left = isNarrow ? 8 : 16;
   // Near the end of the axis, the time moves to the clock's left.
   const room = Math.min(x(now) - readout.gap + 4, width - 2 * (readout.gap + readout.width)) - left;
-  const [count, rule] = [due > 0 ? `${due.toLocaleString('en-GB')} due` : 'Due', 'score ≤ now'].map(
-    (text) => textWidth(text.replace('≤', '<'), labelSize(isNarrow)) <= room && text,
-  );
+  function fit(text: string, row: 0 | 1): ReactNode {
+    const needed = textWidth(text.replace('≤', '<'), labelSize(isNarrow));
+    const isClear = (time: number): boolean => !score || left + needed <= placeScore(time, score, measures).starts[row];
+    return needed <= room && <TimedText text={(time) => (isClear(time) ? text : '')} />;
+  }
   return (
     <Label x={left} y={header / 2 - 18} tone="due">
-      <b>{count}</b>
+      <b>{fit(due > 0 ? `${due.toLocaleString('en-GB')} due` : 'Due', 0)}</b>
       <br />
-      {rule}
+      {fit('score ≤ now', 1)}
     </Label>
   );
 }

@@ -15,12 +15,14 @@ import { DragInput, type Drag } from '../../DragInput.tsx';
 import { Label } from '../../Label.tsx';
 import { useStage } from '../../stage-context.ts';
 import type { Point } from '../../types.ts';
+import { placeCallout } from './callout.ts';
 import { Clock, DueHeading, type ClockOptions } from './Clock.tsx';
 import { measureTimeline, type Measures } from './measures.ts';
 import { perchJobs, perchWhileHeld } from './perches.ts';
 import { Pins } from './Pins.tsx';
 import { Ruler, type Tick } from './Ruler.tsx';
 import { findSeat, placeWorker, seatJobs, workerWidth } from './seats.ts';
+import { ScoreCallout } from './ScoreCallout.tsx';
 import { Sleeps } from './Sleeps.tsx';
 import { Throng } from './Throng.tsx';
 import './timeline.css';
@@ -87,6 +89,9 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
   // While a job is being dragged, it stays under the pointer and the others stay put. They make room when it is let go.
   const [held, setHeld] = useState<Pick<TimedJob, 'member' | 'due'>>();
   const [moved, setMoved] = useState<string>();
+  const [pointed, setPointed] = useState<string>();
+  // A job that is claimed under the pointer never reports that the pointer has left.
+  if (pointed && !jobs.some(({ member }) => member === pointed)) setPointed(undefined);
   const perches = held ? perchWhileHeld(jobs, held, now, measures) : perchJobs(jobs, now, measures, moved);
   const seats = seatJobs(claimed, measures);
   const firstSeat = findSeat(0, measures);
@@ -94,6 +99,12 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
   const names = claimed.map(({ member }) => member);
   const earlier = useLanded(names, `${names.length} ${names.at(-1)}`);
   const falling = seats.map(({ job }) => job.member).filter((member) => !earlier.includes(member));
+  const asked = held?.member ?? pointed;
+  const scored = perches.find(({ job }) => job.score !== undefined && job.member === (asked ?? jobs[0]!.member));
+  const isDragged = held !== undefined && held.member === moved;
+  const spot = scored && falling.length === 0 ? placeCallout(scored, perches, measures, isDragged) : undefined;
+  // On a phone, even a clear spot covers a pole or the now line, so the head waits to be asked.
+  const callout = asked || (spot?.isClear && !isNarrow) ? spot : undefined;
   const isUnscheduled = ![...jobs, ...claimed].some(({ member }) => member === unscheduled?.member);
   const wasUnscheduled = useLanded(isUnscheduled);
   // Straight down as far as the axis, so that a job passes no other.
@@ -137,7 +148,7 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
           measures={measures}
           crossings={falling.length > 0 ? [0, 0.4, 0.8].flatMap(crossings) : undefined}
         />
-        <DueHeading due={due} now={now} measures={measures} />
+        <DueHeading due={due} score={clock.score} now={now} measures={measures} />
         {crowd ? (
           <Throng {...crowd} measures={measures} />
         ) : (
@@ -173,7 +184,15 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
       </Nameplate>
       {children?.(measures)}
       {placed.map(({ job, look, ...point }) => (
-        <Job key={job.member} name={job.member} x={point.x} y={point.y} {...look} move={moveOf(job)}>
+        <Job
+          key={job.member}
+          name={job.member}
+          x={point.x}
+          y={point.y}
+          {...look}
+          isCovered={callout?.covered.includes(job)}
+          move={moveOf(job)}
+        >
           {drag && !names.includes(job.member) && (
             <DragInput
               {...drag}
@@ -186,8 +205,12 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
                 drag.onChange(job.member, time);
               }}
               onDraggingChange={(isHeld) => setHeld(isHeld ? job : undefined)}
+              onPointedChange={(isPointed) =>
+                setPointed((current) => (isPointed ? job.member : current === job.member ? undefined : current))
+              }
             />
           )}
+          {callout?.job === job && <ScoreCallout {...callout} />}
         </Job>
       ))}
       <Verdicts verdicts={verdicts} now={now} measures={measures} />

@@ -6,7 +6,7 @@ import { spread } from './spread.ts';
 import type { Perch, TimedJob } from './types.ts';
 
 /** How far a label may be from the middle of its job, in px. */
-const MAX_NUDGE = 19;
+export const MAX_NUDGE = 19;
 const SMALL = { scale: 0.5, pitch: 36, inlineScale: 0.44, inlinePitch: 25 };
 
 const shortName = ({ member }: TimedJob, { labelWidth, isNarrow }: Measures): string =>

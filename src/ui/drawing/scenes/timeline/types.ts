@@ -11,6 +11,8 @@ export interface TimedJob {
   /** Up to ten characters under the name, such as its due time or how late it is. */
   readonly detail?: ReactNode;
   readonly stamp?: number | undefined;
+  /** Shown in a callout while the reader points at a job that can be dragged, and for the head if there is room. */
+  readonly score?: number | undefined;
 }
 
 export interface ClaimedJob extends TimedJob {
