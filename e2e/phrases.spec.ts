@@ -152,6 +152,7 @@ test('a phrase that wakes its figure doesn’t count as the reader’s own steps
   await page.getByRole('link', { name: 'a busy day' }).click();
   await expect(page).toHaveURL(/zpopmin=1\.busy/);
   await expect(figure).toHaveAttribute('data-step', '0');
+  await expect(page.locator('[data-dock]')).toHaveCount(0);
   release();
   await wake(figure);
   await expect(stepOf(figure)).toHaveText('Step 1 of 1');

@@ -3,7 +3,7 @@
  * through all the records, which include survivors and finished jobs, with a worker running and a replica.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { describe, expect, vi } from 'vitest';
+import { describe, expect } from 'vitest';
 import { DAY, HOUR } from '#lib/time.ts';
 import { test as deploymentTest, until } from '../../helpers/deployment.ts';
 import { BULLMQ_VERSIONS } from '../../helpers/lived-in-queue.ts';
@@ -143,11 +143,12 @@ describe.concurrent.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
         await shop.loseWrites(outage, () => shop.add('lost', LATER));
         const { queue, records } = shop;
         const lostId = records.job('lost').id;
-        const addNewer = vi.fn(() => queue.add('newer', {}, LATER));
+        let newer;
+        const addNewer = () => (newer ??= queue.add('newer', {}, LATER));
         const racing = Object.create(queue);
         racing.remove = async (id) => (id === lostId && (await addNewer()), queue.remove(id));
         await restoreLostJobs(racing, records, { isAfterFailover });
-        if (addNewer.mock.calls.length === 0) await addNewer();
+        await addNewer();
         expect((await shop.finish()).toSorted()).toEqual(runs);
       },
     );
