@@ -42,20 +42,20 @@ function Hand({ kind, toLocal }: Pick<ClockOptions, 'toLocal'> & { readonly kind
 }
 
 /**
- * Fits “now” and its number beside the clock, shortening them if neither side has room.
- * @returns the text, its side, and where it and the time under it start, in px
+ * Chooses the readout's side of the clock, and shortens “now” and its number if they don't fit there.
+ * @returns that text, the side, and the x at which each of the readout's two lines starts, in px
  */
-function placeScore(
+function placeReadout(
   time: number,
-  score: (time: number) => number,
+  score: ClockOptions['score'],
   { x, width, isNarrow }: Measures,
 ): { text: string; isLeft: boolean; starts: readonly [number, number] } {
   const readout = READOUT[isNarrow ? 'narrow' : 'wide'];
   // The number has tabular digits, so that it keeps its width as it counts.
   const widthOf = (text: string): number => text.length * DIGIT_EMS * labelSize(isNarrow);
   const [left, right] = [x(time) - readout.gap, width - x(time) - readout.gap];
-  const texts = [`now ${score(time)}`, String(score(time))];
-  const isLeft = widthOf(texts[0]!) > right && left > right;
+  const texts = score ? [`now ${score(time)}`, String(score(time))] : [];
+  const isLeft = Math.max(readout.width, ...texts.map(widthOf)) > right && left > right;
   const text = texts.find((each) => widthOf(each) <= (isLeft ? left : right)) ?? 'now';
   return { text, isLeft, starts: isLeft ? [left - widthOf(text), left - readout.width] : [width, width] };
 }
@@ -70,14 +70,13 @@ export function Clock({
   drag,
   isMain,
 }: ClockOptions & { readonly measures: Measures }): ReactNode {
-  const { x, width, header, axis, isNarrow } = measures;
+  const { x, header, axis, isNarrow } = measures;
   const now = use(PlayheadContext).time;
   const readout = READOUT[isNarrow ? 'narrow' : 'wide'];
   const y = header / 2 + 1;
-  const isLeft = (time: number): boolean =>
-    score ? placeScore(time, score, measures).isLeft : x(time) + readout.gap + readout.width > width;
+  const isLeft = (time: number): boolean => placeReadout(time, score, measures).isLeft;
   const readoutX = (time: number): number => x(time) + (isLeft(time) ? -readout.gap - readout.width : readout.gap);
-  const heading = score ? (time: number): string => placeScore(time, score, measures).text : caption;
+  const heading = score ? (time: number): string => placeReadout(time, score, measures).text : caption;
   const alignAt = (time: number): string => (score && isLeft(time) ? 'end' : 'start');
   const [text] = usePlayhead<HTMLParagraphElement>(({ style }, time) => (style.alignItems = alignAt(time)));
   return (
@@ -136,8 +135,12 @@ export function DueHeading({
   const room = Math.min(x(now) - readout.gap + 4, width - 2 * (readout.gap + readout.width)) - left;
   function fit(text: string, row: 0 | 1): ReactNode {
     const needed = textWidth(text.replace('≤', '<'), labelSize(isNarrow));
-    const isClear = (time: number): boolean => !score || left + needed <= placeScore(time, score, measures).starts[row];
-    return needed <= room && <TimedText text={(time) => (isClear(time) ? text : '')} />;
+    if (needed > room) return null;
+    if (!score) return text;
+    // A number makes the readout wide enough to reach the heading as the clock passes the middle.
+    return (
+      <TimedText text={(time) => (left + needed <= placeReadout(time, score, measures).starts[row] ? text : '')} />
+    );
   }
   return (
     <Label x={left} y={header / 2 - 18} tone="due">

@@ -90,7 +90,7 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
   const [held, setHeld] = useState<Pick<TimedJob, 'member' | 'due'>>();
   const [moved, setMoved] = useState<string>();
   const [pointed, setPointed] = useState<string>();
-  // A job that is claimed under the pointer never reports that the pointer has left.
+  // Claiming a job removes its handle, so no `pointerleave` or `blur` event follows.
   if (pointed && !jobs.some(({ member }) => member === pointed)) setPointed(undefined);
   const perches = held ? perchWhileHeld(jobs, held, now, measures) : perchJobs(jobs, now, measures, moved);
   const seats = seatJobs(claimed, measures);
@@ -100,11 +100,12 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
   const earlier = useLanded(names, `${names.length} ${names.at(-1)}`);
   const falling = seats.map(({ job }) => job.member).filter((member) => !earlier.includes(member));
   const asked = held?.member ?? pointed;
-  const scored = perches.find(({ job }) => job.score !== undefined && job.member === (asked ?? jobs[0]!.member));
+  // On a phone, even a clear spot covers a pole or the now line, so the head's score isn't shown by default.
+  const wanted = asked ?? (isNarrow ? undefined : jobs[0]?.member);
+  const scored = perches.find(({ job }) => job.member === wanted && job.score !== undefined);
   const isDragged = held !== undefined && held.member === moved;
   const spot = scored && falling.length === 0 ? placeCallout(scored, perches, measures, isDragged) : undefined;
-  // On a phone, even a clear spot covers a pole or the now line, so the head waits to be asked.
-  const callout = asked || (spot?.isClear && !isNarrow) ? spot : undefined;
+  const callout = asked || spot?.isClear ? spot : undefined;
   const isUnscheduled = ![...jobs, ...claimed].some(({ member }) => member === unscheduled?.member);
   const wasUnscheduled = useLanded(isUnscheduled);
   // Straight down as far as the axis, so that a job passes no other.
