@@ -1,18 +1,12 @@
 /** The numbers that the clock's command compares, as the drawing shows them. */
 import { option, press } from '#course/figures/testing/contract.ts';
 import type { Locator } from '@playwright/test';
-import { membersOf, openFigure, showFigure, snapshotsOf } from './figures.ts';
+import { centreOf, membersOf, openFigure, openPausedFigure, showFigure, snapshotsOf } from './figures.ts';
 import { expect, test } from './fixtures.ts';
 
 const calloutOf = (figure: Locator) => figure.locator('.score-callout');
 const readoutOf = (figure: Locator) => figure.locator('.clock-readout');
 const sliderOf = (figure: Locator, job: string) => figure.getByRole('slider', { name: `Due time of ${job}` });
-
-async function centreOf(slider: Locator): Promise<[number, number]> {
-  await slider.scrollIntoViewIfNeeded();
-  const { x, y, width, height } = await slider.boundingBox();
-  return [x + width / 2, y + height / 2];
-}
 
 test('shows the command’s bound and the head’s score, in both score formats', async ({ page }) => {
   const figure = await openFigure(page, 'clock', '/r4/');
@@ -34,7 +28,7 @@ test('shows a job’s score while it is pointed at, focused or dragged, and only
 }) => {
   const figure = await openFigure(page, 'clock', '/r4/');
   const callout = calloutOf(figure);
-  await page.mouse.move(...(await centreOf(sliderOf(figure, 'invoice'))));
+  await sliderOf(figure, 'invoice').locator('..').hover();
   await expect(callout).toHaveText('invoice: score 1706648550');
   await page.mouse.move(0, 0);
   await expect(callout).toContainText('welcome');
@@ -49,7 +43,7 @@ test('shows a job’s score while it is pointed at, focused or dragged, and only
   await expect(callout).toContainText('welcome');
   await expect(figure).toHaveAttribute('data-step', '0');
 
-  const [x, y] = await centreOf(sliderOf(figure, 'survey'));
+  const { x, y } = await centreOf(sliderOf(figure, 'survey'));
   await page.mouse.move(x, y);
   await page.mouse.down();
   await page.mouse.move(x - 50, y + 100, { steps: 3 });
@@ -76,9 +70,7 @@ test.describe('with a fake clock', () => {
   test.use({ hasOwnBrowser: true });
 
   test('the next head’s score waits until the claimed jobs have landed', async ({ page }) => {
-    await page.clock.install();
-    const figure = await openFigure(page, 'clock', '/r4/');
-    await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 5000);
+    const figure = await openPausedFigure(page, 'clock', '/r4/');
     await press('Claim due jobs')(figure);
     const isFalling = async () => (await figure.locator('[data-moving]').count()) > 0;
     await expect.poll(() => page.clock.runFor(100).then(isFalling), { intervals: [0] }).toBe(true);
@@ -95,7 +87,7 @@ test.describe('on a phone', () => {
     const figure = await openFigure(page, 'clock', '/r4/');
     await expect(readoutOf(figure)).toContainText('now 1706648595');
     await expect(calloutOf(figure)).toHaveCount(0);
-    await page.touchscreen.tap(...(await centreOf(sliderOf(figure, 'invoice'))));
+    await sliderOf(figure, 'invoice').locator('..').tap();
     await expect(calloutOf(figure)).toHaveText('invoice 45 s late score 1706648550');
     await figure.locator('.card-status').tap();
     await expect(calloutOf(figure)).toHaveCount(0);

@@ -43,6 +43,20 @@ export async function openFigure(page: Page, id: string, address: string): Promi
   return figure;
 }
 
+/** Opens a figure and stops the page's clock, so that only `page.clock.runFor` moves it. It needs `hasOwnBrowser`. */
+export async function openPausedFigure(page: Page, id: string, address: string): Promise<Locator> {
+  await page.clock.install();
+  const figure = await openFigure(page, id, address);
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 5000);
+  return figure;
+}
+
+/** The middle of an element, in px from the viewport's top left corner. */
+export async function centreOf(element: Locator): Promise<{ x: number; y: number }> {
+  const { x, y, width, height } = (await element.boundingBox())!;
+  return { x: x + width / 2, y: y + height / 2 };
+}
+
 /** Puts an interactive figure into the state that some link text describes, as a `<Show>` phrase does. */
 export async function showFigure(page: Page, figure: string, state: string): Promise<void> {
   await page.evaluate((detail) => document.dispatchEvent(new CustomEvent('show-figure', { detail })), {

@@ -1,6 +1,6 @@
 /** The order of events in the leaderboard figures. */
 import { press } from '#course/figures/testing/contract.ts';
-import { openFigure } from './figures.ts';
+import { openFigure, openPausedFigure } from './figures.ts';
 import { expect, test } from './fixtures.ts';
 
 test.describe('with a fake clock', () => {
@@ -13,10 +13,8 @@ test.describe('with a fake clock', () => {
     ['score-update', 'Write next result', '90 erased'],
   ] as const) {
     test(`${id} says “${result}” only after its second move`, async ({ page }) => {
-      await page.clock.install();
-      const figure = await openFigure(page, id, `/embed/${id}/`);
+      const figure = await openPausedFigure(page, id, `/embed/${id}/`);
       const stage = figure.locator('[data-stage]');
-      await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 5000);
       await press(button)(figure);
       await page.clock.runFor(900);
       await expect(stage).not.toContainText(result);

@@ -1,7 +1,16 @@
 /** The cast and its scenes, tested through the figures that use them. */
 import { flip, option, press } from '#course/figures/testing/contract.ts';
 import type { Locator, Page } from '@playwright/test';
-import { FIGURES, membersOf, openFigure, seekTo, showFigure, snapshotsOf } from './figures.ts';
+import {
+  centreOf,
+  FIGURES,
+  membersOf,
+  openFigure,
+  openPausedFigure,
+  seekTo,
+  showFigure,
+  snapshotsOf,
+} from './figures.ts';
 import { expect, test } from './fixtures.ts';
 
 const PRIORITIZED = 'emq:mail:prioritized';
@@ -37,8 +46,7 @@ async function expectRightEnding(page: Page, figure: Locator, interrupt: () => P
 const faceOf = (figure: Locator, job: string) => figure.locator(`[data-job="${job}"] svg`);
 
 async function hold(slider: Locator): Promise<{ x: number; y: number }> {
-  const { x, y, width, height } = await slider.boundingBox();
-  const point = { x: x + width / 2, y: y + height / 2 };
+  const point = await centreOf(slider);
   await slider.page().mouse.move(point.x, point.y);
   await slider.page().mouse.down();
   return point;
@@ -48,9 +56,7 @@ test.describe('with a fake clock', () => {
   test.use({ hasOwnBrowser: true });
 
   test('faces and the verdict wait for the landing, but the keys and their text do not', async ({ page }) => {
-    await page.clock.install();
-    const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/');
-    await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 5000);
+    const figure = await openPausedFigure(page, 'zpopmin', '/r4-03/zpopmin/');
     await press('Add urgent')(figure);
     await page.clock.runFor(500);
 
@@ -67,9 +73,7 @@ test.describe('with a fake clock', () => {
   });
 
   test('a challenge counts immediately, but turns green only when its job has landed', async ({ page }) => {
-    await page.clock.install();
-    const figure = await openFigure(page, 'two-readings', '/r4/');
-    await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 5000);
+    const figure = await openPausedFigure(page, 'two-readings', '/r4/');
     await press('Use priority')(figure);
     await page.clock.runFor(3000);
     const challenge = figure.locator('[data-goal="reset-first"]');
@@ -84,9 +88,7 @@ test.describe('with a fake clock', () => {
 
   test('a popped job is no longer called the head, and its name stays on the stage', async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
-    await page.clock.install();
-    const figure = await openFigure(page, 'smallest-first', '/');
-    await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 5000);
+    const figure = await openPausedFigure(page, 'smallest-first', '/');
     const job = figure.locator('[data-job="newsletter"]');
     await expect(job).toContainText('head');
     await press('Run next job')(figure);
@@ -100,9 +102,7 @@ test.describe('with a fake clock', () => {
   });
 
   test('a popped job visits the worker before it is finished', async ({ page }) => {
-    await page.clock.install();
-    const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/');
-    await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 5000);
+    const figure = await openPausedFigure(page, 'zpopmin', '/r4-03/zpopmin/');
     const worker = figure.locator('.cast-worker svg');
     await press('Pop one job')(figure);
     for (const [ms, mood, reset, alert] of [

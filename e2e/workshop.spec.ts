@@ -1,6 +1,6 @@
 import type { Locator } from '@playwright/test';
 import { SOLUTIONS } from '#course/figures/workshop/solutions.ts';
-import { openFigure } from './figures.ts';
+import { openFigure, openPausedFigure } from './figures.ts';
 import { expect, test } from './fixtures.ts';
 
 type Move = (figure: Locator) => Promise<unknown>;
@@ -186,9 +186,7 @@ test.describe('with a fake clock', () => {
   test.use({ hasOwnBrowser: true });
 
   test('a task stays on screen until its job has landed, but screen readers are told immediately', async ({ page }) => {
-    await page.clock.install();
-    const figure = await openFigure(page, 'workshop', '/r4-06/');
-    await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 5000);
+    const figure = await openPausedFigure(page, 'workshop', '/r4-06/');
     await press('in 24 h', 'Add job')(figure);
     await page.clock.runFor(400);
     await expectReached(figure, 'reminder');

@@ -95,10 +95,8 @@ export class LivedInQueue {
   }
 
   /** Runs an operation and returns what it changed, as in `{ 'mail:a': 'failed → gone' }`. */
-  async changesFrom(operation: () => Promise<unknown>): Promise<Record<string, string>> {
-    const before = await takeInventory(this.server);
-    await operation();
-    return compareInventories(before, await takeInventory(this.server));
+  changesFrom(operation: () => Promise<unknown>): Promise<Record<string, string>> {
+    return changesFrom(this.server, operation);
   }
 
   async stop(): Promise<void> {
@@ -259,6 +257,16 @@ export function compareInventories(before: Inventory, after: Inventory): Record<
     else if (old?.content !== now?.content) changes[name] = 'edited';
   }
   return changes;
+}
+
+/** Runs an operation, and returns what it changed on a server. */
+export async function changesFrom(
+  server: RealRedis,
+  operation: () => Promise<unknown>,
+): Promise<Record<string, string>> {
+  const before = await takeInventory(server);
+  await operation();
+  return compareInventories(before, await takeInventory(server));
 }
 
 function pairs(flat: readonly string[]): [string, string][] {

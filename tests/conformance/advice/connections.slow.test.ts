@@ -69,7 +69,7 @@ describe.concurrent.each(BULLMQ_VERSIONS)('a producer on BullMQ $version', ({ bu
 });
 
 describe.concurrent.each(BULLMQ_VERSIONS)('an idle worker on BullMQ $version', ({ bullmq }) => {
-  test('leaves a delayed job overdue until its short commandTimeout is removed', async ({ onTestFinished }) => {
+  test('runs a delayed job unless it has a short commandTimeout', async ({ onTestFinished }) => {
     const { options } = await startLinkedServer(onTestFinished);
     async function delayJob(name, connection) {
       const errors = [];

@@ -5,15 +5,15 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect } from 'vitest';
 import { DAY, HOUR } from '#lib/time.ts';
-import { test as deploymentTest, until } from '../../helpers/deployment.ts';
-import { BULLMQ_VERSIONS } from '../../helpers/lived-in-queue.ts';
+import { direct, test as deploymentTest, until } from '../../helpers/deployment.ts';
+import { BULLMQ_VERSIONS, changesFrom } from '../../helpers/lived-in-queue.ts';
 import { restoreLostJobs } from '../../helpers/remedies.ts';
+import { step } from './mixed-queue.ts';
 import { debounced, LATER, node, RecordedQueue, throttled } from './recorded-queue.ts';
 
 const OUTAGES = ['failover', 'restart'] as const;
 
-const withId = (name, opts = {}, ...children) => node(name, { jobId: name, ...opts }, ...children);
-const TRIP = withId('trip', {}, withId('booking', {}, withId('flight'), withId('hotel', LATER)));
+const TRIP = step('trip', {}, [step('booking', {}, [step('flight'), step('hotel', LATER)])]);
 const TRIP_REPLACED = ['flight', 'flight', 'hotel', 'booking', 'trip'];
 
 /** Adds a job again from its record, with none of the other steps. */
@@ -22,8 +22,8 @@ function addAgain(shop, name, options = {}) {
   return shop.queue.add(name, data, { ...opts, ...options });
 }
 
-/** Adds jobs while the worker takes none, so that they can be lost from `wait`. */
-async function whileBusy(shop, action) {
+/** Runs an action while the queue is paused, so that its jobs stay waiting. */
+async function whilePaused(shop, action) {
   await shop.queue.pause();
   await action();
   await shop.queue.resume();
@@ -49,7 +49,7 @@ async function losePartOfFlow(shop) {
     const { id, name } = await shop.queue.add('late', {}, { ...LATER, parent: { id: 'order', queue: 'bull:mail' } });
     return { ...flow, children: [...flow.children, { id, name, children: [] }] };
   };
-  await shop.addFlow(withId('order', {}, withId('pay', { delay: DAY - HOUR })));
+  await shop.addFlow(step('order', {}, [step('pay', { delay: DAY - HOUR })]));
   const record = shop.records.flows.at(-1);
   await shop.loseWrites('failover', async () => (record.top = await addLateChild(record.top)));
   expect(await shop.add('newer', LATER)).toBe(record.top.children[1].id);
@@ -65,13 +65,13 @@ describe.concurrent.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
 
   describe('when nothing was lost', () => {
     test('the steps change nothing', async ({ shop }) => {
-      expect(await shop.changesFrom(() => shop.restore())).toEqual({});
+      expect(await changesFrom(shop.server, () => shop.restore())).toEqual({});
       expect(await shop.finish()).toEqual([]);
     });
 
     test.for(OUTAGES)('the steps change nothing after a %s', async (outage, { shop }) => {
       await shop.loseWrites(outage, () => {});
-      expect(await shop.changesFrom(() => shop.restore())).toEqual({});
+      expect(await changesFrom(shop.server, () => shop.restore())).toEqual({});
       expect(await shop.finish()).toEqual([]);
     });
 
@@ -117,7 +117,7 @@ describe.concurrent.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
       await shop.add('newer', LATER);
       shop.records.job('lost').dueAt -= HOUR;
       const added = { 'mail:restored-lost': 'new → delayed', 'mail:named': 'new → delayed' };
-      expect(await shop.changesFrom(() => shop.restore())).toEqual(added);
+      expect(await changesFrom(shop.server, () => shop.restore())).toEqual(added);
       const { timestamp, delay, opts, data } = await shop.queue.getJob('restored-lost');
       expect((timestamp + delay) / HOUR).toBeCloseTo(shop.records.job('lost').dueAt / HOUR);
       expect({ opts, data }).toMatchObject({ opts: { priority: 5, attempts: 3 }, data: { for: 'lost' } });
@@ -135,23 +135,20 @@ describe.concurrent.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     });
 
     test.for([
-      ['deletes', false, ['lost']],
-      ['is skipped, which keeps', true, ['lost', 'newer']],
-    ])(
-      'step 1 %s a job that takes the id just after the reader’s check',
-      async ([, isAfterFailover, runs], { shop }) => {
-        await shop.loseWrites(outage, () => shop.add('lost', LATER));
-        const { queue, records } = shop;
-        const lostId = records.job('lost').id;
-        let newer;
-        const addNewer = () => (newer ??= queue.add('newer', {}, LATER));
-        const racing = Object.create(queue);
-        racing.remove = async (id) => (id === lostId && (await addNewer()), queue.remove(id));
-        await restoreLostJobs(racing, records, { isAfterFailover });
-        await addNewer();
-        expect((await shop.finish()).toSorted()).toEqual(runs);
-      },
-    );
+      ['following step 1 deletes', false, ['lost']],
+      ['skipping step 1 keeps', true, ['lost', 'newer']],
+    ])('%s a job that takes the id just after the reader’s check', async ([, isAfterFailover, runs], { shop }) => {
+      await shop.loseWrites(outage, () => shop.add('lost', LATER));
+      const { queue, records } = shop;
+      const lostId = records.job('lost').id;
+      let newer;
+      const addNewer = () => (newer ??= queue.add('newer', {}, LATER));
+      const racing = Object.create(queue);
+      racing.remove = async (id) => (id === lostId && (await addNewer()), queue.remove(id));
+      await restoreLostJobs(racing, records, { isAfterFailover });
+      await addNewer();
+      expect((await shop.finish()).toSorted()).toEqual(runs);
+    });
 
     test('the steps keep the deduplication key of a newer job that has the lost job’s id', async ({ shop }) => {
       await reuseId(shop, { deduplication: { id: 'refresh' } });
@@ -216,11 +213,11 @@ describe.concurrent.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     );
 
     test.for([
-      ['twice if it is only added again', {}, (shop) => addAgain(shop, 'order'), 2],
-      ['never if its deduplication key is left', throttled('order'), (shop) => addAgain(shop, 'order'), 0],
-      ['once after the steps', { deduplication: { id: 'order' } }, (shop) => shop.restore(), 1],
-    ])('a waiting job that lost its hash runs %s', async ([, options, restore, runs], { shop }) => {
-      await whileBusy(shop, async () => {
+      ['runs twice if it is only added again', {}, (shop) => addAgain(shop, 'order'), 2],
+      ['never runs if its deduplication key remains', throttled('order'), (shop) => addAgain(shop, 'order'), 0],
+      ['runs once after the steps', { deduplication: { id: 'order' } }, (shop) => shop.restore(), 1],
+    ])('a waiting job that lost its hash %s', async ([, options, restore, runs], { shop }) => {
+      await whilePaused(shop, async () => {
         await shop.evict(await shop.add('order', { jobId: 'order', ...options }));
         await restore(shop);
       });
@@ -228,7 +225,7 @@ describe.concurrent.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     });
 
     test('a job is restored although its empty leftover has run', async ({ shop }) => {
-      await whileBusy(shop, async () => shop.evict(await shop.add('order', { jobId: 'order' })));
+      await whilePaused(shop, async () => shop.evict(await shop.add('order', { jobId: 'order' })));
       await shop.untilIdle();
       await shop.restore();
       expect(await shop.finish()).toEqual(['order']);
@@ -240,7 +237,7 @@ describe.concurrent.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     ])('a job whose id a worker is holding %s', async ([, restore, runs], { app, shop }) => {
       await shop.worker.pause();
       await shop.evict(await shop.add('order', { jobId: 'order' }));
-      const other = app.worker({ path: shop.server.socketPath }, { autorun: false });
+      const other = app.worker(direct(shop.server), { autorun: false });
       const empty = await other.getNextJob('token', { block: false });
       expect(await shop.queue.remove('order')).toBe(0);
       const restoring = restore(shop);
@@ -267,7 +264,7 @@ describe.concurrent.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
 
     test.for([
       ['its pending run', ['delayed']],
-      ['itself', ['repeat', 'repeat:digest', 'delayed']],
+      ['its definition', ['repeat', 'repeat:digest', 'delayed']],
     ])('a scheduler that lost %s gets one pending run', async ([, keys], { shop }) => {
       await shop.evict(...keys);
       await shop.restore();

@@ -1,9 +1,9 @@
-/** A queue with a replica, a running worker and the application's records, which can lose jobs. */
+/** A queue with a replica, a running worker and the application's records, for tests that lose and restore jobs. */
 import type { FlowJob, FlowProducer, Job, JobsOptions, Queue, Worker } from 'bullmq';
 import { dirname } from 'node:path';
 import { DAY } from '#lib/time.ts';
 import { crash, through, until, untilReplicated, type Deployment } from '../../helpers/deployment.ts';
-import { compareInventories, takeInventory, type BullMQ } from '../../helpers/lived-in-queue.ts';
+import type { BullMQ } from '../../helpers/lived-in-queue.ts';
 import type { RealRedis } from '../../helpers/real-redis.ts';
 import { Records } from '../../helpers/records.ts';
 import { restoreLostJobs } from '../../helpers/remedies.ts';
@@ -101,13 +101,6 @@ export class RecordedQueue {
 
   restore(): Promise<void> {
     return restoreLostJobs(this.queue, this.records, { isAfterFailover: this.server !== this.#servers.primary });
-  }
-
-  /** Runs an operation, and returns what it changed in Redis. */
-  async changesFrom(operation: () => Promise<unknown>): Promise<Record<string, string>> {
-    const before = await takeInventory(this.server);
-    await operation();
-    return compareInventories(before, await takeInventory(this.server));
   }
 
   async untilIdle(): Promise<void> {

@@ -200,27 +200,30 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     },
   );
 
-  describe.each(repeats.length > 0 ? ['healthy', 'stopped'] : [])('a %s job with every and immediately', (health) => {
-    test.each([
-      ['stops if its add() keeps immediately', true, []],
-      ['keeps its times if its add() leaves out immediately', undefined, ['report']],
-    ])('%s', async (_, keepsImmediately, runs) => {
-      const add = (immediately) => app.queue.add('report', {}, { repeat: { every: HOUR, immediately } });
-      await app.dropBacklog();
-      setClock(FIRST_RUN - 1.5 * HOUR);
-      const id = (await add(true)).repeatJobKey!;
-      for (const time of [Date.now(), FIRST_RUN - HOUR]) expect(await runAt(time)).toEqual(['report']);
-      if (health === 'stopped') await app.redis.zrem('bull:mail:delayed', (await nextRun(id)).id!);
+  describe.each(repeats.length > 0 ? ['healthy', 'stopped'] : [])(
+    'a %s repeatable job that was added with every and immediately',
+    (health) => {
+      test.each([
+        ['stops if it is added again with both options', true, []],
+        ['keeps its times if it is added again with only every', undefined, ['report']],
+      ])('%s', async (_, keepsImmediately, runs) => {
+        const add = (immediately) => app.queue.add('report', {}, { repeat: { every: HOUR, immediately } });
+        await app.dropBacklog();
+        setClock(FIRST_RUN - 1.5 * HOUR);
+        const id = (await add(true)).repeatJobKey!;
+        for (const time of [Date.now(), FIRST_RUN - HOUR]) expect(await runAt(time)).toEqual(['report']);
+        if (health === 'stopped') await app.redis.zrem('bull:mail:delayed', (await nextRun(id)).id!);
 
-      setClock(FIRST_RUN - HOUR / 2);
-      const next = await nextTime(id);
-      await app.queue.removeJobScheduler(id);
-      await app.queue.remove(`repeat:${id}:${next}`);
-      await add(keepsImmediately);
-      for (const time of [FIRST_RUN, FIRST_RUN + HOUR])
-        expect([await runAt(time - 1), await runAt(time)]).toEqual([[], runs]);
-    });
-  });
+        setClock(FIRST_RUN - HOUR / 2);
+        const next = await nextTime(id);
+        await app.queue.removeJobScheduler(id);
+        await app.queue.remove(`repeat:${id}:${next}`);
+        await add(keepsImmediately);
+        for (const time of [FIRST_RUN, FIRST_RUN + HOUR])
+          expect([await runAt(time - 1), await runAt(time)]).toEqual([[], runs]);
+      });
+    },
+  );
 
   test('an interval that is 1,000 times too long outlasts changeDelay(), but not recreating the scheduler', async () => {
     await app.dropBacklog();
