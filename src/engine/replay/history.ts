@@ -5,7 +5,7 @@ export interface History {
   readonly log: readonly Action[];
   /** How many actions of the log are applied. */
   readonly position: number;
-  /** Set while the log is a phrase's and the reader has added no step. `undo` brings back any steps that it replaced. */
+  /** Set by a phrase, and cleared by the reader's next step. `undo` restores the history that the phrase replaced. */
   readonly phrase?: { readonly undo: (() => History) | undefined };
 }
 

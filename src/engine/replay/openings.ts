@@ -24,7 +24,7 @@ export class Openings {
     this.current = (isFromEarlierOpening(link) && this.#earlier) || this.#latest;
   }
 
-  /** Remembers the current opening. @returns a function that switches back to it */
+  /** Saves the current opening. @returns a function that restores it */
   readonly save = (): (() => void) => {
     const { current } = this;
     return () => void (this.current = current);

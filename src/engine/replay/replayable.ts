@@ -28,7 +28,7 @@ export interface Replayable<Shown extends object> {
   readonly markPause?: (last: Action, next?: Action) => Action;
   encode(log: readonly Action[]): string;
   decode(link: string): Decoded;
-  /** Remembers what logs are replayed on, if `decode` can change that. @returns a function that switches back to it */
+  /** Saves the current opening, which `decode` may change. @returns a function that restores it */
   readonly saveOpening?: () => () => void;
   /** How error messages refer to a link, such as `This link`. */
   readonly linkName: string;

@@ -10,7 +10,7 @@ interface ChallengeListProps {
   readonly onRestart: () => void;
 }
 
-/** Shows the word after the count of challenges, unless that would make their row taller. */
+/** Shows the word “challenges” after the count, unless that would make the row taller. */
 function showUnlessTaller(noun: HTMLElement): void {
   const row = noun.closest<HTMLElement>('.card-challenges')!;
   noun.hidden = true;

@@ -1,6 +1,6 @@
 /**
- * The figure about the wait list, which goes before any priority. The README's “ZPOPMIN head” is in `../zpopmin/`.
- * Released links contain this figure's id, so it keeps its name.
+ * This figure shows that jobs in the wait list run before prioritized ones. The README's “ZPOPMIN head” is a different
+ * figure, in `../zpopmin/`. Released links contain the id `zpopmin-head`, so it can't be renamed.
  */
 import { enqueue, MAIL, takeJob, unpackPrioritized } from '#engine/queue/index.ts';
 import { scoredMembers, type ScoredMember, type Send } from '#engine/redis/index.ts';

@@ -5,7 +5,7 @@ import type { ServerFacts } from './messages/server-facts.ts';
 import { blankSurroundingInfo, extractServerOutput } from './messages/server-output.ts';
 import { MESSAGE_IDS, type MessageId } from '../messages/table.ts';
 
-/** In a shared copy, the host before a port is `…`. */
+/** Matches a number unless it follows a host and a colon. A shared copy writes the host as `…`. */
 const NUMBER_EXCEPT_PORT = /\d(?<!\d\d|[\w\]…]:\d)\d*/g;
 
 /** What was recognised. It holds none of the reader's text, so it is safe to share. */

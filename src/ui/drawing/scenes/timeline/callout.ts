@@ -43,7 +43,7 @@ function listSpots({ job, look, x, boxes }: Perch, { width: stageWidth, isNarrow
 
 /**
  * Puts a job's callout in the first spot that is clear of the other jobs, or else in place of its labels.
- * @param isDragged keeps it in place of the labels, where it passes below the jobs on the next level
+ * @param isDragged keeps it in place of the labels, so that it doesn't cover the jobs above during a drag
  */
 export function placeCallout(perch: Perch, perches: readonly Perch[], measures: Measures, isDragged = false): Callout {
   const { width, header, labelWidth } = measures;
