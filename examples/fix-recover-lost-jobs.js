@@ -56,16 +56,15 @@ for (const withFix of [false, true]) {
 
       const children = Object.values(await job.getDependenciesCount());
       const isInFlow = job.parentKey || children.some(Boolean);
-      if (isInFlow || job.repeatJobKey) {
-        console.warn(id, 'needs the steps for a flow or a scheduler');
+      if (isInFlow || job.repeatJobKey || job.deduplicationId) {
+        console.warn(id, 'needs its own steps in "Restore lost jobs"');
         continue;
       }
       if ((await queue.remove(id)) === 0) {
         console.warn(id, 'is held by a worker');
         continue;
       }
-      const { name, data, opts, timestamp, deduplicationId } = job;
-      if (deduplicationId) await queue.removeDeduplicationKey(deduplicationId);
+      const { name, data, opts, timestamp } = job;
       // With its old timestamp, the job keeps its original due time.
       await queue.add(name, data, { ...opts, timestamp });
     }

@@ -189,13 +189,16 @@ describe.each([...BULLMQ_VERSIONS, { version: '4.18.3', bullmq: four }])('BullMQ
       expect(warnings()).toEqual([expect.stringContaining('job-a')]);
     });
 
-    test('restores a job whose deduplication key now belongs to a newer one', async () => {
-      const deduplication = { id: 'sync', ttl: HOUR };
-      await addLostJob('old', { deduplication });
-      await redis.del('bull:mail:de:sync');
-      await queue.add('send', {}, { jobId: 'new', deduplication });
+    // BullMQ 4 has no deduplication.
+    test.skipIf(bullmq === four)('reports a debounced job, whose old copy would block an update', async () => {
+      const options = { delay: HOUR, deduplication: { id: 'edit', ttl: HOUR, extend: true, replace: true } };
+      await addLostJob('old', { ...options, timestamp: Date.now() - 2 * HOUR });
+      await redis.del('bull:mail:de:edit');
       await restore('old');
-      expect(await states(['old', 'new'])).toEqual(['delayed', 'waiting']);
+      await takeJob(worker);
+      await queue.add('send', {}, { ...options, jobId: 'new' });
+      expect(await states(['old', 'new'])).toEqual(['unknown', 'delayed']);
+      expect(warnings()).toEqual([expect.stringContaining('old')]);
     });
 
     test('reports a parent, a child and a scheduler’s run, and leaves them alone', async () => {
