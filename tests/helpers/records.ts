@@ -9,8 +9,6 @@ export interface JobRecord {
   readonly opts: JobsOptions;
   /** In Unix ms. */
   dueAt: number;
-  /** Whether deduplication dropped the job. */
-  readonly isDropped: boolean;
 }
 
 export interface FlowNode extends Pick<JobRecord, 'id' | 'name'> {
@@ -23,6 +21,10 @@ export interface FlowRecord {
   readonly addAgain: () => Promise<FlowNode>;
 }
 
+export type SchedulerSettings = Parameters<Queue['upsertJobScheduler']>;
+
+export const isThrottled = ({ deduplication }: JobsOptions): boolean => !!deduplication?.ttl && !deduplication.replace;
+
 const toNode = ({ job, children = [] }: JobNode): FlowNode => ({
   id: job.id!,
   name: job.name,
@@ -32,21 +34,23 @@ const toNode = ({ job, children = [] }: JobNode): FlowNode => ({
 export class Records {
   readonly jobs: JobRecord[] = [];
   readonly flows: FlowRecord[] = [];
-  /** The code that declares each scheduler, by id. */
-  readonly schedulers = new Map<string, () => Promise<Job>>();
+  /** The arguments with which the application's code declares each scheduler. */
+  readonly schedulers: SchedulerSettings[] = [];
   /** The names of the jobs whose work was done, once for each run. */
   readonly done: string[] = [];
   /** The names of the jobs that failed their last attempt. */
   readonly failed = new Set<string>();
   /** The handlers that are still running. */
   readonly running = new Set<Promise<unknown>>();
+  /** The names of the deduplicated jobs whose work another job stands in for. */
+  readonly #redundant = new Set<string>();
 
   async addJob(queue: Queue, name: string, data: unknown, opts: JobsOptions): Promise<Job> {
     const job = await queue.add(name, data, opts);
-    const key = opts.deduplication?.id;
-    const isDropped =
-      !!key && this.jobs.some((earlier) => earlier.id === job.id && earlier.opts.deduplication?.id === key);
-    this.jobs.push({ id: job.id!, name, data, opts, dueAt: job.timestamp + (opts.delay ?? 0), isDropped });
+    const earlier = this.updatesOf(opts);
+    if (opts.deduplication?.replace) for (const update of earlier) this.#redundant.add(update.name);
+    if (isThrottled(opts) && earlier.some(({ id }) => id === job.id)) this.#redundant.add(name);
+    this.jobs.push({ id: job.id!, name, data, opts, dueAt: job.timestamp + (opts.delay ?? 0) });
     return job;
   }
 
@@ -55,19 +59,21 @@ export class Records {
     this.flows.push({ top: await addAgain(), addAgain });
   }
 
-  async addScheduler(queue: Queue, ...args: Parameters<Queue['upsertJobScheduler']>): Promise<void> {
-    const declare = (): Promise<Job> => queue.upsertJobScheduler(...args);
-    this.schedulers.set(args[0], declare);
-    await declare();
+  async addScheduler(queue: Queue, ...settings: SchedulerSettings): Promise<void> {
+    this.schedulers.push(settings);
+    await queue.upsertJobScheduler(...settings);
   }
 
   /** Runs a job's handler, and records how it ended. */
   async track<T>({ name, attemptsMade, opts }: Job, handler: () => Promise<T>): Promise<T> {
+    // Without a `ttl`, the handler loads the current data, so it does the work of every update so far.
+    const updates = opts.deduplication?.ttl ? [] : this.updatesOf(opts);
     const work = handler();
     this.running.add(work);
     try {
       const result = await work;
       if (name) this.done.push(name);
+      for (const update of updates) this.#redundant.add(update.name);
       return result;
     } catch (error) {
       if (attemptsMade + 1 >= (opts.attempts ?? 0)) this.failed.add(name);
@@ -81,7 +87,12 @@ export class Records {
     return this.jobs.find((job) => job.name === name)!;
   }
 
+  /** Lists the jobs that have the same deduplication id as these options, oldest first. */
+  updatesOf({ deduplication }: JobsOptions): JobRecord[] {
+    return deduplication ? this.jobs.filter(({ opts }) => opts.deduplication?.id === deduplication.id) : [];
+  }
+
   needsToRun(name: string): boolean {
-    return !this.done.includes(name) && !this.failed.has(name);
+    return !this.done.includes(name) && !this.failed.has(name) && !this.#redundant.has(name);
   }
 }

@@ -1,7 +1,14 @@
 /** The remedies that the field notes give in prose, step by step. Change a function whenever its note changes. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Job, Queue, RepeatOptions } from 'bullmq';
-import type { FlowNode, FlowRecord, JobRecord, Records } from './records.ts';
+import {
+  isThrottled,
+  type FlowNode,
+  type FlowRecord,
+  type JobRecord,
+  type Records,
+  type SchedulerSettings,
+} from './records.ts';
 
 /** “Retry a job in a flow” in `failed-jobs.mdx`. Returns whether the job passed both checks and was retried. */
 export async function retryIfReady(job: Job, parentQueue: Queue): Promise<boolean> {
@@ -57,15 +64,11 @@ export async function cancelFlow(
  */
 export async function restoreLostJobs(queue: Queue, records: Records, { isAfterFailover = false } = {}): Promise<void> {
   await Promise.allSettled(records.running);
-  for (const job of records.jobs)
-    if (!job.isDropped && (await isMissing(queue, records, job)))
-      await restoreJob(queue, records, job, isAfterFailover);
-  for (const [id, declare] of records.schedulers) {
-    const scheduler = await queue.getJobScheduler(id);
-    if (!scheduler) await declare();
-    else if (await isMissing(queue, records, { id: `repeat:${id}:${scheduler.next}`, name: scheduler.name }))
-      await recreateScheduler(queue, id);
-  }
+  for (const job of records.jobs.filter(({ name, opts }) => !opts.deduplication && !records.done.includes(name)))
+    if (await isMissing(queue, records, job)) await restoreJob(queue, records, job, isAfterFailover);
+  for (const job of records.jobs.filter(({ opts }) => opts.deduplication))
+    if (await isMissing(queue, records, job)) await restoreDeduplicatedJob(queue, records, job, isAfterFailover);
+  for (const settings of records.schedulers) await restoreScheduler(queue, records, settings);
   for (const flow of records.flows) if (await isBroken(queue, records, flow.top)) await replaceFlow(queue, flow);
 }
 
@@ -83,26 +86,55 @@ async function isIdTaken(queue: Queue, { id, name }: Identity): Promise<boolean>
   return !!stored?.name && stored.name !== name;
 }
 
-/** The four numbered steps, with the three changes for a deduplicated job. */
+/** The four numbered steps. */
 async function restoreJob(queue: Queue, records: Records, job: JobRecord, isAfterFailover: boolean): Promise<void> {
-  const { deduplication, ...opts } = job.opts;
-  if (!isAfterFailover) {
-    while (!(await isIdTaken(queue, job)) && (await queue.remove(job.id)) === 0) await sleep(10);
-    if (deduplication && (await queue.getDeduplicationJobId(deduplication.id)) === job.id)
-      await queue.removeDeduplicationKey(deduplication.id);
-  }
+  if (!isAfterFailover) while (!(await isIdTaken(queue, job)) && (await queue.remove(job.id)) === 0) await sleep(10);
 
-  const isSuperseded =
-    deduplication?.replace &&
-    records.jobs.findLast((other) => other.opts.deduplication?.id === deduplication.id) !== job;
-  if (!records.needsToRun(job.name) || isSuperseded) return;
+  if (!records.needsToRun(job.name)) return;
 
-  const jobId = opts.jobId ?? `restored-${job.name}`;
-  const delay = Math.max(0, job.dueAt - Date.now());
-  const isThrottled = deduplication?.ttl && !deduplication.replace;
-  await queue.add(job.name, job.data, { ...(isThrottled ? opts : job.opts), jobId, delay });
+  const jobId = job.opts.jobId ?? `restored-${job.name}`;
+  await queue.add(job.name, job.data, { ...job.opts, jobId, delay: Math.max(0, job.dueAt - Date.now()) });
 
   job.id = jobId;
+}
+
+/** Removes a dead key, and adds the job as the application would if its work still needs doing. */
+async function restoreDeduplicatedJob(
+  queue: Queue,
+  records: Records,
+  job: JobRecord,
+  isAfterFailover: boolean,
+): Promise<void> {
+  const { jobId: _, ...opts } = job.opts;
+  const key = opts.deduplication!.id;
+
+  const id = !isAfterFailover && !isThrottled(opts) && (await queue.getDeduplicationJobId(key));
+  if (id) {
+    // BullMQ gives a kept duplicate an id that the records never see, so the key could name any of the updates.
+    const missing = await Promise.all(
+      records.updatesOf(opts).map(({ name }) => isMissing(queue, records, { id, name })),
+    );
+    if (missing.every(Boolean)) await queue.removeDeduplicationKey(key);
+  }
+
+  if (!records.needsToRun(job.name)) return;
+  if (isThrottled(opts)) delete opts.deduplication;
+  job.id = (await queue.add(job.name, job.data, opts)).id!;
+}
+
+/** Follows “Recreate a scheduler” with the settings in the reader's code, if the scheduler or its run is missing. */
+async function restoreScheduler(
+  queue: Queue,
+  records: Records,
+  [id, schedule, template]: SchedulerSettings,
+): Promise<void> {
+  const next = (await queue.getJobScheduler(id))?.next;
+  const run = { id: `repeat:${id}:${next}`, name: template?.name ?? id };
+  if (next && !(await isMissing(queue, records, run))) return;
+  await queue.removeJobScheduler(id);
+  if (next) await queue.remove(run.id);
+  const start = next && schedule.every ? { startDate: firstFutureTime(next, schedule.every) } : {};
+  await queue.upsertJobScheduler(id, { ...schedule, ...start }, template);
 }
 
 const parentsFirst = (node: FlowNode): FlowNode[] => [node, ...node.children.flatMap(parentsFirst)];

@@ -104,13 +104,14 @@ const LOST_JOBS: readonly Advice[] = [
         'first wait as long as your slowest one takes',
         'returns that same job and its state isn’t `unknown`…An empty job with no name is only a leftover',
         '`completed` although your records say that its work wasn’t done',
+        'each missing job whose work isn’t done',
         '`queue.remove(id)`…after a restart or failover, or if another job has that id…wait and repeat the step',
         'only if the work still needs doing',
         'its original options…the time that is left…If it had no `jobId`, derive one…Save that id in the record',
-        'Ignore it if deduplication dropped it',
-        'unless the cause was a restart or failover, also call `queue.removeDeduplicationKey(key)` if…this job’s id',
-        'a later one has superseded…leave out `deduplication` if it has a `ttl` and no `replace`',
-        '[recreate the scheduler]…declare it again from your code',
+        'Don’t use these steps…After eviction, [remove a key]…only if `queue.getDeduplicationJobId()` names a missing job',
+        'never in throttle mode…if the work still needs doing, add the job as your application normally would',
+        'with current data and a new id. In throttle mode, leave out `deduplication`',
+        'If the scheduler or its pending run is still missing, [recreate the scheduler]…with the settings in your code',
         'a missing job still needs to run…when every child is `completed` or missing…failed its last attempt',
         'keep its queues paused…`queue.remove()`, parents first…Never remove an id that another job has',
         'add the whole flow again…record its new ids',
@@ -122,7 +123,8 @@ const LOST_JOBS: readonly Advice[] = [
       await app.redis('INCRBY bull:mail:id 1000000000');
       await restoreLostJobs(app.queue, app.records);
     },
-    outcome: alsoRuns('sync'),
+    // The steps don't clear a deduplicated job's leftover id, so it runs as an empty job.
+    outcome: alsoRuns('sync', 'undefined {}'),
   },
   {
     title: 'a due time that was changed is taken from the records, because the example undoes the change',
@@ -139,9 +141,8 @@ const LOST_JOBS: readonly Advice[] = [
   },
   {
     title: 'an evicted scheduler and global limits are declared again',
-    says: { 'note jobs-vanish': 'Declare any lost schedulers and global limits again…due time has passed' },
+    says: { 'note jobs-vanish': 'Set any lost global limits again…repeat it once that run’s due time has passed' },
     async follow() {
-      const upsert = () => app.queue.upsertJobScheduler('hourly', HOURLY, TEMPLATE);
       const setLimits = () => Promise.all([app.queue.setGlobalConcurrency(1), app.queue.setGlobalRateLimit(100, 1000)]);
       const getLimits = () => Promise.all([app.queue.getGlobalConcurrency(), app.queue.getGlobalRateLimit()]);
       await setLimits();
@@ -153,28 +154,29 @@ const LOST_JOBS: readonly Advice[] = [
       await app.run(async () => {
         expect(await takeJob(second)).toBeUndefined();
       });
-      await expect(upsert()).rejects.toThrow('job ID already exists');
+      await expect(restoreLostJobs(app.queue, app.records)).rejects.toThrow('job ID already exists');
       setClock('01:00');
       await app.run();
       expect(await app.queue.getDelayedCount()).toBe(0);
-      await upsert();
+      await app.queue.upsertJobScheduler('hourly', HOURLY, TEMPLATE);
     },
   },
   {
     title: 'a job of each kind is restored after a script fails',
-    says: { 'note atomic-not-rollback': 'delete the bad key…[restore it]' },
+    says: { 'note atomic-not-rollback': 'delete the bad key…[restore it]…as you would after eviction' },
     flow: orderFlow({}, DELAYED),
     async follow() {
       await app.run();
       await app.add('first', { delay: 1 });
+      await app.add('sync', { ...DELAYED, deduplication: { id: 'sync' } });
       setClock('01:01');
       await app.redis('SET bull:mail:events oops');
       await expect(app.run()).rejects.toThrow('WRONGTYPE');
       await app.redis('DEL bull:mail:events');
-      for (const id of ['later', NEXT_RUN, 'pack']) expect(await app.queue.getJobState(id)).toBe('unknown');
+      for (const id of ['later', 'sync', NEXT_RUN, 'pack']) expect(await app.queue.getJobState(id)).toBe('unknown');
       await restoreLostJobs(app.queue, app.records);
     },
-    outcome: { ...alsoRuns('first'), scheduler: ['02:00', '03:00'], flow: ['pay', 'pay', 'pack', 'order'] },
+    outcome: { ...alsoRuns('first', 'sync'), scheduler: ['02:00', '03:00'], flow: ['pay', 'pay', 'pack', 'order'] },
   },
   {
     title: 'a new prefix is filled from the reader’s records',

@@ -4,7 +4,6 @@ import { BULLMQ_VERSIONS, LivedInQueue, OVERDUE } from '../../helpers/lived-in-q
 import { recreateScheduler } from '../../helpers/remedies.ts';
 
 const HOUR = 3_600_000;
-const THROTTLED = { deduplication: { id: 'order', ttl: HOUR } };
 /** This date is in the past, so none of the queue's other delayed jobs become due. */
 const setClock = (time: string) => vi.spyOn(Date, 'now').mockReturnValue(Date.parse(`2020-01-01T${time}Z`));
 
@@ -55,22 +54,19 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     expect(await Promise.all(ids.map(isLost))).not.toContain(true);
   });
 
-  test.each([
-    {},
-    { jobId: 't:1:o' },
-    { priority: 5, attempts: 3 },
-    { deduplication: { id: 'order' } },
-    { jobId: 'order', ...THROTTLED },
-  ])('an ordinary job runs once after it is removed and added again: %j', async (options) => {
-    const { id } = await app.queue.add('order', { n: 1 }, { ...options, delay: 1000 });
-    await failSweep();
-    expect(await isLost(id!)).toBe(true);
-    const job = (await app.queue.getJob(id!))!;
-    await app.queue.remove(id!);
-    const added = await app.queue.add(job.name, job.data, { ...job.opts, delay: 0 });
-    expect((await app.queue.getJob(added.id!))!.opts).toMatchObject(options);
-    expect(await runAll()).toEqual([{ name: 'order', data: { n: 1 } }]);
-  });
+  test.each([{}, { jobId: 't:1:o' }, { priority: 5, attempts: 3 }])(
+    'an ordinary job runs once after it is removed and added again: %j',
+    async (options) => {
+      const { id } = await app.queue.add('order', { n: 1 }, { ...options, delay: 1000 });
+      await failSweep();
+      expect(await isLost(id!)).toBe(true);
+      const job = (await app.queue.getJob(id!))!;
+      await app.queue.remove(id!);
+      const added = await app.queue.add(job.name, job.data, { ...job.opts, delay: 0 });
+      expect((await app.queue.getJob(added.id!))!.opts).toMatchObject(options);
+      expect(await runAll()).toEqual([{ name: 'order', data: { n: 1 } }]);
+    },
+  );
 
   test.each([{ pattern: '0 * * * *' }, { every: HOUR, startDate: Date.parse('2020-01-01T21:00Z') }])(
     'a scheduler whose due run was lost is found and revived: %j',

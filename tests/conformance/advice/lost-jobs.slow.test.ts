@@ -9,7 +9,7 @@ import { direct, test as deploymentTest, until } from '../../helpers/deployment.
 import { BULLMQ_VERSIONS, changesFrom } from '../../helpers/lived-in-queue.ts';
 import { restoreLostJobs } from '../../helpers/remedies.ts';
 import { step } from './mixed-queue.ts';
-import { debounced, LATER, node, RecordedQueue, throttled } from './recorded-queue.ts';
+import { debounced, keepingLast, LATER, node, RecordedQueue, simple, throttled } from './recorded-queue.ts';
 
 const OUTAGES = ['failover', 'restart'] as const;
 
@@ -30,10 +30,10 @@ async function whilePaused(shop, action) {
 }
 
 /** Adds a job whose handler keeps running until the returned function is called. */
-async function startSlowJob(shop, name) {
+async function startSlowJob(shop, name, add = () => shop.add(name, { jobId: name })) {
   const [started, finished] = [Promise.withResolvers(), Promise.withResolvers()];
-  shop.onStart = (job) => job.id === name && (started.resolve(), finished.promise);
-  await shop.add(name, { jobId: name });
+  shop.onStart = (job) => job.name === name && (started.resolve(), finished.promise);
+  await add();
   await started.promise;
   return finished.resolve;
 }
@@ -76,12 +76,36 @@ describe.concurrent.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     });
 
     test('adding every unfinished job again repeats survivors, and runs stale and dropped jobs', async ({ shop }) => {
-      for (const { name, opts } of shop.records.jobs.filter((job) => shop.records.needsToRun(job.name))) {
+      const { jobs, done, failed } = shop.records;
+      for (const { name, opts } of jobs.filter((job) => !done.includes(job.name) && !failed.has(job.name))) {
         if (opts.deduplication) await shop.queue.removeDeduplicationKey(opts.deduplication.id);
         await addAgain(shop, name, { jobId: opts.jobId ?? `restored-${name}` });
       }
       const extra = ['alert-again', 'draft-1', 'draft-2', 'reminder', 'sync', 'sync-again'];
       expect((await shop.finish()).toSorted()).toEqual(extra);
+    });
+
+    test('a throttled job that completed and was removed still throttles the next update', async ({ shop }) => {
+      const options = { ...throttled('ping'), removeOnComplete: true };
+      await shop.add('ping-1', options);
+      await shop.untilIdle();
+      await shop.restore();
+      await shop.add('ping-2', options);
+      expect(await shop.finish()).toEqual(['ping-1']);
+    });
+
+    test('a keepLastIfActive job that runs during the repair keeps its key, so an update waits for it', async ({
+      shop,
+    }) => {
+      const finishJob = await startSlowJob(shop, 'save-1', () => shop.add('save-1', keepingLast('save')));
+      await shop.add('save-2', keepingLast('save'));
+      // The job started after the reader had waited for the running handlers.
+      shop.records.running.clear();
+      await shop.restore();
+      await shop.add('save-3', keepingLast('save'));
+      expect(await shop.queue.getWaitingCount()).toBe(0);
+      finishJob();
+      expect(await shop.finish()).toEqual(['save-1', 'save-3']);
     });
 
     test('replacing a healthy flow repeats its completed child', async ({ shop }) => {
@@ -151,8 +175,9 @@ describe.concurrent.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     });
 
     test('the steps keep the deduplication key of a newer job that has the lost job’s id', async ({ shop }) => {
-      await reuseId(shop, { deduplication: { id: 'refresh' } });
+      await reuseId(shop, simple('refresh'));
       await shop.restore();
+      await shop.add('duplicate', { ...LATER, ...simple('refresh') });
       expect(await shop.finish()).toEqual(['newer']);
     });
 
@@ -174,6 +199,17 @@ describe.concurrent.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
       expect((await shop.finish()).toSorted()).toEqual(['edit-2', 'note-3']);
     });
 
+    test('an update that arrives while a restored keepLastIfActive job runs waits for it', async ({ shop }) => {
+      await shop.worker.pause();
+      await shop.loseWrites(outage, () => shop.add('save-1', keepingLast('save')));
+      await shop.restore();
+      const finishJob = await startSlowJob(shop, 'save-1', () => shop.worker.resume());
+      await shop.add('save-2', keepingLast('save'));
+      expect(await shop.queue.getWaitingCount()).toBe(0);
+      finishJob();
+      expect(await shop.finish()).toEqual(['save-1', 'save-2']);
+    });
+
     test('the steps restore a throttled job in a later window, but not the adds that it dropped', async ({ shop }) => {
       await shop.loseWrites(outage, async () => {
         for (const name of ['ping-1', 'ping-2']) await shop.add(name, { ...LATER, ...throttled('ping') });
@@ -181,6 +217,7 @@ describe.concurrent.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
       await shop.add('other');
       await shop.add('ping-3', { ...LATER, ...throttled('ping') });
       await shop.restore();
+      await shop.add('ping-4', { ...LATER, ...throttled('ping') });
       expect((await shop.finish()).toSorted()).toEqual(['other', 'ping-1', 'ping-3']);
     });
 
@@ -200,7 +237,7 @@ describe.concurrent.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
   });
 
   describe('after eviction', () => {
-    test.for([{}, { jobId: 't:1:o' }, { deduplication: { id: 'order' } }, throttled('order'), debounced('order')])(
+    test.for([{}, { jobId: 't:1:o' }, simple('order'), throttled('order'), debounced('order')])(
       'a job runs once whether it lost its hash or its entry in delayed: %j',
       async (options, { shop }) => {
         await shop.evict(await shop.add('order', { ...options, ...LATER }));
@@ -215,13 +252,18 @@ describe.concurrent.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     test.for([
       ['runs twice if it is only added again', {}, (shop) => addAgain(shop, 'order'), 2],
       ['never runs if its deduplication key remains', throttled('order'), (shop) => addAgain(shop, 'order'), 0],
-      ['runs once after the steps', { deduplication: { id: 'order' } }, (shop) => shop.restore(), 1],
+      ['runs once after the steps', simple('order'), (shop) => shop.restore(), 1],
     ])('a waiting job that lost its hash %s', async ([, options, restore, runs], { shop }) => {
       await whilePaused(shop, async () => {
         await shop.evict(await shop.add('order', { jobId: 'order', ...options }));
         await restore(shop);
       });
       expect(await shop.finish()).toEqual(Array(runs).fill('order'));
+    });
+
+    test('the steps leave finished jobs alone when the completed set is lost', async ({ shop }) => {
+      await shop.evict('completed');
+      expect(await changesFrom(shop.server, () => shop.restore())).toEqual({});
     });
 
     test('a job is restored although its empty leftover has run', async ({ shop }) => {
@@ -251,16 +293,101 @@ describe.concurrent.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     test('a job that lost its hash while it ran isn’t repeated, and stops blocking its duplicates', async ({
       shop,
     }) => {
-      const options = { deduplication: { id: 'order' } };
+      const options = simple('order');
       shop.onStart = ({ name }) => name === 'order' && shop.evict('order');
       await shop.add('order', { jobId: 'order', ...options });
       await until(() => shop.records.done.includes('order'));
-      // The worker no longer renews the lock, so it would expire within 30 seconds.
-      await shop.server.call('DEL', 'bull:mail:order:lock');
       await shop.restore();
+      // The check for stalled jobs would take up to a minute to move its id out of `active`.
+      await shop.server.call('LREM', 'bull:mail:active', '0', 'order');
       await shop.add('next-order', options);
       expect(await shop.finish()).toEqual(['order', 'next-order']);
     });
+
+    test.for([
+      ['is ignored if it is added with its old id', (shop) => addAgain(shop, 'order'), []],
+      ['runs if it is added with a new id', (shop) => shop.restore(), ['order']],
+    ])('a deduplicated job whose hash survived %s', async ([, restore, runs], { shop }) => {
+      await shop.add('order', { ...LATER, ...simple('order'), jobId: 'order' });
+      await shop.server.call('ZREM', 'bull:mail:delayed', 'order');
+      await shop.queue.removeDeduplicationKey('order');
+      await restore(shop);
+      expect(await shop.finish()).toEqual(runs);
+    });
+
+    test.for([
+      ['its hash', (id) => ['DEL', `bull:mail:${id}`]],
+      ['its entry in delayed', (id) => ['ZREM', 'bull:mail:delayed', id]],
+    ])(
+      'an overdue debounced job that lost %s is delayed again, so an update replaces it',
+      async ([, lose], { shop }) => {
+        await shop.server.call(...lose(await shop.add('edit-1', debounced('edit'))));
+        shop.records.job('edit-1').dueAt -= DAY;
+        await shop.restore();
+        await shop.untilIdle();
+        await shop.add('edit-2', debounced('edit'));
+        expect(await shop.finish()).toEqual(['edit-2']);
+      },
+    );
+
+    test('a lost debounced job isn’t added again after a later update has run', async ({ shop }) => {
+      const briefly = debounced('edit', 50);
+      const untilKeyExpires = () => until(async () => !(await shop.queue.getDeduplicationJobId('edit')));
+      await whilePaused(shop, async () => shop.evict(await shop.add('edit-1', briefly)));
+      await untilKeyExpires();
+      await shop.add('edit-2', briefly);
+      await until(() => shop.records.done.includes('edit-2'));
+      await shop.restore();
+      await untilKeyExpires();
+      await shop.add('edit-3', briefly);
+      await until(() => shop.records.done.includes('edit-3'));
+      expect(await shop.finish()).toEqual(['edit-2', 'edit-3']);
+    });
+
+    test('a lost throttled job runs once, and its key still throttles the next update', async ({ shop }) => {
+      await shop.evict(await shop.add('ping-1', { ...LATER, ...throttled('ping') }));
+      await shop.restore();
+      await shop.add('ping-2', throttled('ping'));
+      expect(await shop.finish()).toEqual(['ping-1']);
+    });
+
+    test('a lost keepLastIfActive duplicate is restored, and its key stops blocking later updates', async ({
+      shop,
+    }) => {
+      const finishJob = await startSlowJob(shop, 'save-1', () => shop.add('save-1', keepingLast('save')));
+      await shop.add('save-2', keepingLast('save'));
+      await whilePaused(shop, async () => {
+        finishJob();
+        await until(async () => (await shop.queue.getActiveCount()) === 0);
+        await shop.evict(await shop.queue.getDeduplicationJobId('save'));
+      });
+      await shop.untilIdle();
+      await shop.restore();
+      await shop.untilIdle();
+      await shop.add('save-3', keepingLast('save'));
+      expect(await shop.finish()).toEqual(['save-1', 'save-2', 'save-3']);
+    });
+
+    test.for([{ every: 200 }, { pattern: '* * * * * *' }])(
+      'a scheduler that came back without its name runs again with the settings in the code: %j',
+      async (schedule, { shop }) => {
+        const template = { name: 'tick', data: { for: 'tick' }, opts: { attempts: 2 } };
+        await whilePaused(shop, async () => {
+          await shop.records.addScheduler(shop.queue, 'ticker', schedule, template);
+          await shop.evict('repeat:ticker');
+        });
+        // The worker recreates part of the hash when it picks up the run, and then fails to schedule the next one.
+        const stored = await until(() => shop.queue.getJobScheduler('ticker'));
+        expect(stored.name).toBeUndefined();
+
+        const runs = [];
+        shop.onStart = (job) => runs.push(job);
+        await shop.restore();
+        await until(() => runs.length >= 2);
+        expect(runs.slice(0, 2)).toMatchObject([template, template]);
+        expect(await shop.queue.getJobScheduler('ticker')).toMatchObject({ ...schedule, name: 'tick' });
+      },
+    );
 
     test.for([
       ['its pending run', ['delayed']],

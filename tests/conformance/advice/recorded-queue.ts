@@ -10,9 +10,11 @@ import { restoreLostJobs } from '../../helpers/remedies.ts';
 
 export const LATER = { delay: DAY };
 export const throttled = (id: string): JobsOptions => ({ deduplication: { id, ttl: 2 * DAY } });
-export const debounced = (id: string): JobsOptions => ({
-  ...LATER,
-  deduplication: { id, ttl: DAY, extend: true, replace: true },
+export const simple = (id: string): JobsOptions => ({ deduplication: { id } });
+export const keepingLast = (id: string): JobsOptions => ({ deduplication: { id, keepLastIfActive: true } });
+export const debounced = (id: string, ms = DAY): JobsOptions => ({
+  delay: ms,
+  deduplication: { id, ttl: ms, extend: true, replace: true },
 });
 
 /** A job of a flow. It has an automatic id unless the options give it one. */
@@ -143,7 +145,7 @@ export class RecordedQueue {
     await this.add('invoice', { ...LATER, jobId: 'invoice' });
     for (const name of ['alert', 'alert-again']) await this.add(name, throttled('alert'));
     for (const name of ['draft-1', 'draft-2']) await this.add(name, debounced('draft'));
-    for (const name of ['sync', 'sync-again']) await this.add(name, { ...LATER, deduplication: { id: 'sync' } });
+    for (const name of ['sync', 'sync-again']) await this.add(name, { ...LATER, ...simple('sync') });
     await this.addFlow(node('ship', {}, node('charge', removed), node('pack', LATER)));
     await this.addFlow(node('publish', removed, node('resize', removed)));
     await this.addFlow(node('report', {}, node('failing-chart', { ...removed, ignoreDependencyOnFailure: true })));
