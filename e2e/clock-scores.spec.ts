@@ -51,6 +51,14 @@ test('shows a job’s score while it is pointed at, focused or dragged, and only
   await expect(callout).toHaveText(new RegExp(`^survey .+ score ${await sliderOf(figure, 'survey').inputValue()}$`));
   await page.mouse.up();
   await expect(callout).toContainText('welcome');
+
+  // A press that doesn't move the job leaves its callout as it was.
+  await sliderOf(figure, 'survey').locator('..').hover();
+  await expect(callout).toHaveText(/^survey: score/);
+  await page.mouse.down();
+  await expect(sliderOf(figure, 'survey')).toBeFocused();
+  await expect(callout).toHaveText(/^survey: score/);
+  await page.mouse.up();
 });
 
 test('the tour’s clock and the wake-up figure show no scores', async ({ page }) => {

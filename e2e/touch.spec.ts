@@ -72,6 +72,19 @@ test('a dragged clock snaps to a due time that is near, but the arrow keys pass 
   await expect(slider).toHaveAttribute('aria-valuetext', '21:01:05');
 });
 
+test('a dragged job’s score goes when the finger lifts, and a tap brings it back', async ({ page }) => {
+  const { figure, slider } = await openSlider(page, 'clock', '/r4-01/', 'Due time of backup');
+  const callout = figure.locator('.score-callout');
+  const { send, move } = await touch(page, slider);
+  await move(-235, 0);
+  await expect(callout).toContainText('backup');
+  await send('touchEnd');
+  await expect(figure.locator('.card-status')).toContainText('ahead of welcome');
+  await expect(callout).toHaveCount(0);
+  await slider.locator('..').tap();
+  await expect(callout).toContainText(`score ${await slider.inputValue()}`);
+});
+
 test('a finger drags the clock by its line, but a tap or a scroll there changes nothing', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const { figure, slider } = await openSlider(page, 'clock', '/tour/', 'now');

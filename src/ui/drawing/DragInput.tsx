@@ -32,7 +32,7 @@ export interface Drag {
 
 interface DragInputProps extends Drag {
   readonly onDraggingChange?: (isDragging: boolean) => void;
-  /** Reports when the reader points at it, taps it or focuses it, and when they move on. */
+  /** Reports when the reader points at it, taps it or focuses it, and when they move on or finish a drag. */
   readonly onPointedChange?: (isPointed: boolean) => void;
   /** The parent has an arrow on its left and on its right. A tap on one moves the value by this much. */
   readonly nudge?: number;
@@ -103,7 +103,11 @@ export function DragInput(props: DragInputProps): ReactNode {
       if (axis === 'y' && !hasChanged) showHint(handle.current!, 'Drag it up or down');
       setArmed(axis === 'y' && pointerType !== 'mouse');
     },
-    onEnd: () => onDraggingChange?.(false),
+    onEnd() {
+      onDraggingChange?.(false);
+      // A finger sends no `pointerleave`, so whatever a drag revealed would stay on top of its result.
+      if (origin.current) onPointedChange?.(false);
+    },
     onScroll: () => axis === 'y' && showHint(handle.current!, 'Tap it first, then drag'),
   });
 

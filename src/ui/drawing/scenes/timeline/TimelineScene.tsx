@@ -15,7 +15,6 @@ import { DragInput, type Drag } from '../../DragInput.tsx';
 import { Label } from '../../Label.tsx';
 import { useStage } from '../../stage-context.ts';
 import type { Point } from '../../types.ts';
-import { placeCallout } from './callout.ts';
 import { Clock, DueHeading, type ClockOptions } from './Clock.tsx';
 import { measureTimeline, type Measures } from './measures.ts';
 import { perchJobs, perchWhileHeld } from './perches.ts';
@@ -26,7 +25,8 @@ import { ScoreCallout } from './ScoreCallout.tsx';
 import { Sleeps } from './Sleeps.tsx';
 import { Throng } from './Throng.tsx';
 import './timeline.css';
-import type { ClaimedJob, Perch, Sleep, TimedJob } from './types.ts';
+import type { ClaimedJob, HeldJob, Perch, Sleep, TimedJob } from './types.ts';
+import { useCallout } from './use-callout.ts';
 import { Verdicts, type TimedVerdict } from './Verdicts.tsx';
 
 interface TimelineSceneProps {
@@ -87,11 +87,8 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
   );
   const { x, tray, header } = measures;
   // While a job is being dragged, it stays under the pointer and the others stay put. They make room when it is let go.
-  const [held, setHeld] = useState<Pick<TimedJob, 'member' | 'due'>>();
+  const [held, setHeld] = useState<HeldJob>();
   const [moved, setMoved] = useState<string>();
-  const [pointed, setPointed] = useState<string>();
-  // Claiming a job removes its handle, so no `pointerleave` or `blur` event follows.
-  if (pointed && !jobs.some(({ member }) => member === pointed)) setPointed(undefined);
   const perches = held ? perchWhileHeld(jobs, held, now, measures) : perchJobs(jobs, now, measures, moved);
   const seats = seatJobs(claimed, measures);
   const firstSeat = findSeat(0, measures);
@@ -99,13 +96,8 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
   const names = claimed.map(({ member }) => member);
   const earlier = useLanded(names, `${names.length} ${names.at(-1)}`);
   const falling = seats.map(({ job }) => job.member).filter((member) => !earlier.includes(member));
-  const asked = held?.member ?? pointed;
-  // On a phone, even a clear spot covers a pole or the now line, so the head's score isn't shown by default.
-  const wanted = asked ?? (isNarrow ? undefined : jobs[0]?.member);
-  const scored = perches.find(({ job }) => job.member === wanted && job.score !== undefined);
-  const isDragged = held !== undefined && held.member === moved;
-  const spot = scored && falling.length === 0 ? placeCallout(scored, perches, measures, isDragged) : undefined;
-  const callout = asked || spot?.isClear ? spot : undefined;
+  // The callout waits until the claimed jobs have landed.
+  const [callout, setPointed] = useCallout(jobs, falling.length > 0 ? [] : perches, held, measures);
   const isUnscheduled = ![...jobs, ...claimed].some(({ member }) => member === unscheduled?.member);
   const wasUnscheduled = useLanded(isUnscheduled);
   // Straight down as far as the axis, so that a job passes no other.
@@ -203,12 +195,11 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
               scale={x}
               onChange={(time) => {
                 setMoved(job.member);
+                setHeld((current) => current && { ...current, hasMoved: true });
                 drag.onChange(job.member, time);
               }}
               onDraggingChange={(isHeld) => setHeld(isHeld ? job : undefined)}
-              onPointedChange={(isPointed) =>
-                setPointed((current) => (isPointed ? job.member : current === job.member ? undefined : current))
-              }
+              onPointedChange={(isPointed) => setPointed(job.member, isPointed)}
             />
           )}
           {callout?.job === job && <ScoreCallout {...callout} />}

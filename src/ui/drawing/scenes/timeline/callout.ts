@@ -17,27 +17,30 @@ export interface Callout extends Spot {
   readonly isClear: boolean;
 }
 
-/** How near the tail can be to either end of the callout, in px. */
-const TAIL_MARGIN = 18;
+/** The tail's height, and how near it can be to either end of the callout, in px. */
+const TAIL = { height: 6, margin: 18 };
+/** The space on each side of the text, and between a small job and its callout, in px. */
+const GAP = 5;
 
 /** The spots to try, best first. */
 function listSpots({ job, look, x, boxes }: Perch, { width: stageWidth, isNarrow, labelWidth }: Measures): Spot[] {
   const size = labelSize(isNarrow);
   const [name, number] = [`${job.member}: score`, '0'.repeat(String(job.score).length)];
-  const widthOf = (...lines: string[]): number => Math.max(...lines.map((line) => textWidth(line, size))) + 10;
+  const widthOf = (...lines: string[]): number => Math.max(...lines.map((line) => textWidth(line, size))) + 2 * GAP;
+  // The small numbers in each shape's size are its padding, in px. This shape has the least, to fit between two jobs.
   const label = { isLabel: true, width: Math.max(widthOf(`score ${number}`), 2 * labelWidth), height: 2 * size + 4 };
   if (look.side) {
     const half = (JOB_SIZE.width / 2) * look.scale;
-    const sides = [half + 5, -half - 5 - label.width];
+    const sides = [half + GAP, -half - GAP - label.width];
     return (x < stageWidth / 2 ? sides : sides.toReversed()).map((left) => ({ ...label, x: left, y: -half - size }));
   }
   const top = boxes[0]!.y;
-  return [
-    { isLabel: false, width: widthOf(`${name} ${number}`), height: size + 9, y: top - size - 15 },
-    { isLabel: false, width: widthOf(name, number) + 4, height: 2 * size + 8, y: top - 2 * size - 14 },
-    { ...label, y: top },
-  ].flatMap((shape) =>
-    [0.5, 0.75, 0.25, 1, 0].map((share) => ({ ...shape, x: -TAIL_MARGIN - share * (shape.width - 2 * TAIL_MARGIN) })),
+  const oneLine = { width: widthOf(`${name} ${number}`), height: size + 9 };
+  const twoLines = { width: widthOf(name, number) + 4, height: 2 * size + 8 };
+  const above = [oneLine, twoLines].map((box) => ({ ...box, isLabel: false, y: top - TAIL.height - box.height }));
+  // Each shape is tried with its tail in the middle first, and then nearer to each end.
+  return [...above, { ...label, y: top }].flatMap((shape) =>
+    [0.5, 0.75, 0.25, 1, 0].map((share) => ({ ...shape, x: -TAIL.margin - share * (shape.width - 2 * TAIL.margin) })),
   );
 }
 
@@ -62,7 +65,7 @@ export function placeCallout(perch: Perch, perches: readonly Perch[], measures: 
     look.side ? boxes : [...boxes, { ...boxes[0]!, ...reach }];
   const isClear = (spot: Spot): boolean =>
     (spot.isLabel || perch.y + spot.y >= header) &&
-    // The edge of the stage can push a small job's callout over the job itself.
+    // The stage's edge can push a small job's callout over the job, which reaches at least 10 px left of its feet.
     !(perch.look.side && spot.x < 0 && spot.x + spot.width > -10) &&
     perches.every((other) => other === perch || !roomOf(other).some((box) => isOver(spot, other, box)));
 

@@ -3,7 +3,7 @@ import { greatest, range } from 'd3-array';
 import { JOB_SIZE, labelSize, shorten } from '../../cast/index.ts';
 import type { Measures } from './measures.ts';
 import { spread } from './spread.ts';
-import type { Perch, TimedJob } from './types.ts';
+import type { HeldJob, Perch, TimedJob } from './types.ts';
 
 /** How far a label may be from the middle of its job, in px. */
 export const MAX_NUDGE = 19;
@@ -140,12 +140,7 @@ export function perchJobs(jobs: readonly TimedJob[], now: number, measures: Meas
 }
 
 /** Places the jobs as they were when one was picked up, and then moves only that one along to its new due time. */
-export function perchWhileHeld(
-  jobs: readonly TimedJob[],
-  held: Pick<TimedJob, 'member' | 'due'>,
-  now: number,
-  measures: Measures,
-): Perch[] {
+export function perchWhileHeld(jobs: readonly TimedJob[], held: HeldJob, now: number, measures: Measures): Perch[] {
   const before = jobs.map((job) => (job.member === held.member ? { ...job, due: held.due } : job));
   return perchJobs(before, now, measures, held.member).map((perch) => {
     const job = jobs[before.indexOf(perch.job)]!;

@@ -15,6 +15,9 @@ export interface TimedJob {
   readonly score?: number | undefined;
 }
 
+/** A job that the reader is holding, with the due time that it had when they picked it up. */
+export type HeldJob = Pick<TimedJob, 'member' | 'due'> & { readonly hasMoved?: boolean };
+
 export interface ClaimedJob extends TimedJob {
   readonly claimedAt: number;
 }
