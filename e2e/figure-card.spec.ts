@@ -2,7 +2,7 @@
 import { choose, press } from '#course/figures/testing/contract.ts';
 import type { Locator } from '@playwright/test';
 import { expectNoAxeViolations } from './axe.ts';
-import { clockLineOf, membersOf, openFigure } from './figures.ts';
+import { clockLineOf, membersOf, openFigure, snapshotsOf } from './figures.ts';
 import { expect, test, wake } from './fixtures.ts';
 import { findLayoutFaults } from './layout-faults.ts';
 
@@ -223,6 +223,15 @@ test('shows one prompt at a time and remembers completed challenges', async ({ p
   await expect(figure.locator('[data-reached]')).toHaveAttribute('data-goal', 'on-time');
 });
 
+test('the clock explains an overlong sleep beside its longest challenge at 320 px', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 664 });
+  const figure = await openFigure(page, 'clock', '/r4-01/?clock=1._new.claim.drag-1706649000');
+  await expect(figure.locator('.card-status')).toContainText('The worker sleeps until you wake it.');
+  await expect(figure.locator('.card-prompt:visible')).toContainText('Start again, then drag the clock until');
+  const takeSnapshot = await snapshotsOf(page, 'clock');
+  expect((await takeSnapshot()).layoutFaults).toEqual([]);
+});
+
 test('the count says “challenges” wherever that adds no line', async ({ page }) => {
   const figure = await openFigure(page, 'clock', '/r4/?clock=1.claim');
   const row = figure.locator('.card-challenges');
@@ -276,9 +285,11 @@ test('a challenge that needs a fresh start begins with the card’s only link th
   await expect(figure.locator('[data-main]')).toBeFocused();
 });
 
-test('the last frame of the ZPOPMIN figure says how long the starved job waited, and why', async ({ page }) => {
+test('the ZPOPMIN figure says how long the starved job waited, and then names a new head', async ({ page }) => {
   const figure = await openFigure(page, 'zpopmin', `/r4-03/zpopmin/?zpopmin=1.busy${'.pop'.repeat(5)}`);
   await expect(figure.locator('.verdict')).toHaveText('digest ran after 9 jobs only once the urgent jobs stopped');
+  await press('Add urgent')(figure);
+  await expect(figure.locator('.verdict')).toContainText('job-11 is next');
 });
 
 test('the challenges that follow a failover can be done as written, using every link', async ({ page }) => {

@@ -35,6 +35,20 @@ test('the clock stops at the last claim when it is dragged back', () => {
   expect(sentence).toBe('The clock can’t go back before the last claim, at 21:03:15.');
 });
 
+test.each([
+  ['1.claim.drag-1706648700', true],
+  ['1.claim.now-1706648640', true],
+  ['1.drag-1706648430.claim.drag-1706648700', true],
+  ['1.play._pause-1-1706648620.drag-1706648700', true],
+  ['1.drag-1706648700', false],
+  ['1.claim.drag-1706648635', false],
+  ['1.claim.worker-crashed.drag-1706648700', false],
+  ['1.jobs-crowd.claim.drag-1706648700', false],
+  ['1.play.drag-1706648700', false],
+])('explains a sleep that outlasts a due time, but only once the worker has planned one: %s', (link, isExplained) => {
+  expect(at(link).sentence.endsWith('due. The worker sleeps until you wake it.')).toBe(isExplained);
+});
+
 test('interrupting Play keeps the jobs that were waiting and the time on the clock', () => {
   const { state, keys } = at('1.play._pause-1-1706648620.move-backup-1706648630');
   expect(state).toMatchObject({ now: 1_706_648_620, worker: 'asleep', claimed: ['invoice', 'welcome'] });

@@ -35,11 +35,12 @@ const TIME = whole(FIRST_SECOND, LAST_SECOND);
 
 function setClock({ send, state }: ActionContext<ClockState>, now: number): Result<ClockState> {
   const result = read(send, withTime(state, now));
-  if (result.state.now === now) return result;
-  return {
-    ...result,
-    sentence: `The clock can’t go back before the last claim, at ${formatTime(result.state.now * 1000)}.`,
-  };
+  const { now: time, worker, due, claimed, pauses } = result.state;
+  if (time !== now)
+    return { ...result, sentence: `The clock can’t go back before the last claim, at ${formatTime(time * 1000)}.` };
+  // After a claim, even an empty one, the drawing shows a planned sleep, which only Play follows.
+  const isOversleeping = worker === 'asleep' && due > 0 && (claimed.length > 0 || pauses.length > 0);
+  return isOversleeping ? { ...result, sentence: `${result.sentence} The worker sleeps until you wake it.` } : result;
 }
 
 /** Like `setClock`, but an empty set gets its jobs back, so that there is always something to drag the clock past. */

@@ -25,7 +25,7 @@ export function Drawing({ frame, simple, width }: DrawingProps<ZpopminState, Zpo
   const stopped = isTight ? 'once urgent jobs stopped' : 'only once the urgent jobs stopped';
 
   function judge(): Outcome & { subject?: string } {
-    if (taken.at(-1) === STARVED)
+    if (taken.at(-1) === STARVED && state.latest === undefined)
       return {
         text: `${code(STARVED)} ran ${isTight ? ordinal(taken.length) : `after ${count(taken.length - 1, 'job')}`}`,
         caption: ahead > 0 ? stopped : 'lower scores went first',

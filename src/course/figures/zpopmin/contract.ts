@@ -19,6 +19,8 @@ export const crowded = [
   '.add-3'.repeat(4) + '.pop'.repeat(4),
   '.busy'.repeat(3),
   '.pop'.repeat(5),
+  '.pop'.repeat(6),
+  `${'.pop'.repeat(5)}.add-1`,
   `.busy${'.pop'.repeat(5)}`,
   `${'.add-2'.repeat(3)}.pop.pop.add-1`,
   `${'.add-3'.repeat(10)}.add-1`,

@@ -47,9 +47,10 @@ test('remembers a busy day that got past its first round, until the figure start
   expect(links.map((link) => Boolean(after(link).state.hasBeenBusy))).toEqual([false, true, false, true, false]);
 });
 
-test('says that an empty pop returns nothing, and then numbers the next job 1', () => {
+test('says that an empty pop deletes the counter, and then numbers the next job 1', () => {
   const link = `1${'.pop'.repeat(6)}`;
-  expect(after(link).sentence).toMatch(/returns nothing.*Arrival numbers restart at 1/);
+  expect(after(link).sentence).toMatch(/returns nothing.*deletes its arrival counter/);
+  expect(after(link).exchanges.at(-1)).toEqual({ command: ['DEL', MAIL.pc], reply: 1 });
   expect(after(`${link}.add-1`).keys.string(MAIL.pc)).toBe('1');
 });
 

@@ -53,7 +53,7 @@ function pop(context: ActionContext<ZpopminState>): Result<ZpopminState> {
   // The wait list is always empty here; the next figure covers it.
   const taken = takeJob(hiding(context, 'RPOPLPUSH'), MAIL);
   if (taken?.score === undefined)
-    return { state, sentence: 'The set is empty, so the pop returns nothing. Arrival numbers restart at 1.' };
+    return { state, sentence: 'The pop returns nothing, so the queue deletes its arrival counter.' };
   state = { ...state, popped: [...state.popped, { member: taken.id, score: taken.score }] };
   if (taken.id === STARVED)
     return { state, sentence: `The worker finally pops ${code(STARVED)}, because no smaller score is left.` };
