@@ -29,14 +29,19 @@ test('offers to make a contest’s end time a constant, and then passes the form
   await expect(resultOf(page, 'solved')).toContainText('None found');
 });
 
-test('says that a due time and a priority need two sets, whether the search passes or fails', async ({ page }) => {
+test('says that a due time or a delay with a priority needs two sets, whether the search passes or fails', async ({
+  page,
+}) => {
   const link = page.getByRole('link', { name: 'you need two sets' });
   await expect(link).toBeHidden();
   await fieldOf(page).fill('priority * 1e13 + dueAt');
-  await expect(page.getByText('must wait until dueAt')).toBeVisible();
+  await expect(page.getByText('If dueAt is meant to make jobs wait')).toBeVisible();
+  await expect(resultOf(page, 'solved')).toContainText('None found');
+  await fieldOf(page).fill('priority * 1e12 + Date.now() + delayMs');
+  await expect(page.getByText('If delayMs is meant to make jobs wait')).toBeVisible();
   await expect(resultOf(page, 'solved')).toContainText('None found');
   await fieldOf(page).fill('runAt - priority * 600000');
-  await expect(page.getByText('must wait until runAt')).toBeVisible();
+  await expect(page.getByText('If runAt is meant to make jobs wait')).toBeVisible();
   await expect(resultOf(page, 'failed')).toContainText('ageing');
   await link.click();
   await expect(page.getByRole('heading', { name: 'A due time and a priority need two sets' })).toBeInViewport();

@@ -39,11 +39,11 @@ function Assumptions({ variables }: Ordering): ReactNode {
   );
 }
 
-/** Warns about a due time that shares its score with a priority, because the search only checks the order. */
+/** Warns about a due time or a delay that shares its score with a priority, because the search only checks the order. */
 export function DueTimeWarning({ name }: { readonly name: string }): ReactNode {
   return (
     <p>
-      If the set holds jobs that must wait until <code>{name}</code>,{' '}
+      If <code>{name}</code> is meant to make jobs wait,{' '}
       <a href={withBase('/r4-03/#a-due-time-and-a-priority-need-two-sets')}>you need two sets</a>, because one score
       can’t both stop them from running early and order the due jobs by priority.
     </p>

@@ -118,7 +118,10 @@ test.each([
   ['runAt - priority * 600000', 'failed', 'runAt'],
   ['job.scheduled_at * 100 + job.prio', 'solved', 'job.scheduled_at'],
   ['deadline - urgency * 60000', 'failed', 'deadline'],
-])('reports the due time that %s combines with a priority', (text, result, dueTime) => {
+  ['priority * 1e12 + Date.now() + delayMs', 'solved', 'delayMs'],
+  ['urgency * 1e12 + now + backoff * 1000', 'solved', 'backoff'],
+  ['now + delay - priority * 600000', 'failed', 'delay'],
+])('reports the due time or delay that %s combines with a priority', (text, result, dueTime) => {
   expect(run(text, NO_SETTINGS)).toMatchObject({ result, dueTime });
 });
 
@@ -132,6 +135,11 @@ test.each([
   ['dueAt + jitter * 1000', NO_SETTINGS],
   ['runAt + 2 ** attempts * 1000', NO_SETTINGS],
   ['points * 1e9 + (deadline - now)', NO_SETTINGS],
-])('finds no due time combined with a priority in %s with the settings %j', (text, settings) => {
+  ['Date.now() + delayMs', NO_SETTINGS],
+  ['(now + delay) * 4096 + counter % 4096', NO_SETTINGS],
+  ['now + 2 ** attempts * 1000 + jitter', NO_SETTINGS],
+  ['now - priority_boost_ms', NO_SETTINGS],
+  ['priority * 1e6 + delayMs', NO_SETTINGS],
+])('finds no due time or delay combined with a priority in %s with the settings %j', (text, settings) => {
   expect(run(text, settings)).toHaveProperty('dueTime', undefined);
 });

@@ -26,7 +26,7 @@ interface Searched {
   readonly doubt: Doubt | undefined;
   readonly otherUnit: OtherUnit | undefined;
   readonly limits: readonly Limit[];
-  /** The name of a due time that the formula combines with a priority. */
+  /** The name of a due time or a delay that the formula combines with a priority. */
   readonly dueTime: string | undefined;
 }
 

@@ -109,12 +109,13 @@ export function listDelays<T extends Input>(inputs: readonly T[]): T[] {
   return inputs.some(isEnqueueTime) ? delays : [];
 }
 
-/** Returns the due time's name if there is also a priority. A first sort key with an unfamiliar name counts as one. */
+/** Returns the name of a due time or a delay if there is also a priority, which can be an unfamiliar first sort key. */
 export function findPrioritizedDueTime(inputs: readonly Input[], firstKey = ''): string | undefined {
   const isFamiliar = [POINTS, DURATION, ...DELAYS].some((words) => words.test(wordsOf(firstKey)));
   const isPriority = ({ name, kind }: Input): boolean =>
     kind === 'whole' && (PRIORITY.test(wordsOf(name)) || (name === firstKey && !isFamiliar));
-  return inputs.some(isPriority) ? inputs.find(({ isDeadline }) => isDeadline)?.name : undefined;
+  const wait = inputs.find(({ isDeadline }) => isDeadline) ?? listDelays(inputs)[0];
+  return inputs.some((input) => input !== wait && isPriority(input)) ? wait?.name : undefined;
 }
 
 /** Converts a value from the unit of an input's range to the unit that the formula sees. */
