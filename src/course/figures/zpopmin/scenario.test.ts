@@ -54,6 +54,10 @@ test('says that an empty pop deletes the counter, and then numbers the next job 
   expect(after(`${link}.add-1`).keys.string(MAIL.pc)).toBe('1');
 });
 
+test('doesn’t mention the counter once an earlier empty pop has deleted it', () => {
+  expect(after(`1${'.pop'.repeat(7)}`).sentence).toBe('The pop returns nothing.');
+});
+
 test('remembers the score that each pop returned, even after the counter has restarted', () => {
   expect(after(`1${'.pop'.repeat(6)}.add-2.pop`).state.popped.slice(-2)).toEqual([
     { member: 'digest', score: 3 * 2 ** 32 + 3 },

@@ -50,10 +50,10 @@ function start({ prepare, send }: ActionContext<unknown>): Result<ZpopminState> 
 
 function pop(context: ActionContext<ZpopminState>): Result<ZpopminState> {
   let state = { ...context.state, latest: undefined };
+  const deletion = context.prepare('EXISTS', MAIL.pc) === 1 ? ', so the queue deletes its arrival counter' : '';
   // The wait list is always empty here; the next figure covers it.
   const taken = takeJob(hiding(context, 'RPOPLPUSH'), MAIL);
-  if (taken?.score === undefined)
-    return { state, sentence: 'The pop returns nothing, so the queue deletes its arrival counter.' };
+  if (taken?.score === undefined) return { state, sentence: `The pop returns nothing${deletion}.` };
   state = { ...state, popped: [...state.popped, { member: taken.id, score: taken.score }] };
   if (taken.id === STARVED)
     return { state, sentence: `The worker finally pops ${code(STARVED)}, because no smaller score is left.` };
