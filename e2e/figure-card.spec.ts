@@ -2,7 +2,7 @@
 import { choose, press } from '#course/figures/testing/contract.ts';
 import type { Locator } from '@playwright/test';
 import { expectNoAxeViolations } from './axe.ts';
-import { clockLineOf, membersOf, openFigure, snapshotsOf } from './figures.ts';
+import { clockLineOf, membersOf, openFigure } from './figures.ts';
 import { expect, test, wake } from './fixtures.ts';
 import { findLayoutFaults } from './layout-faults.ts';
 
@@ -223,13 +223,12 @@ test('shows one prompt at a time and remembers completed challenges', async ({ p
   await expect(figure.locator('[data-reached]')).toHaveAttribute('data-goal', 'on-time');
 });
 
-test('the clock explains an overlong sleep beside its longest challenge at 320 px', async ({ page }) => {
+test('the clock’s caption about the sleeping worker fits with its longest challenge at 320 px', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 664 });
   const figure = await openFigure(page, 'clock', '/r4-01/?clock=1._new.claim.drag-1706649000');
   await expect(figure.locator('.card-status')).toContainText('The worker sleeps until you wake it.');
   await expect(figure.locator('.card-prompt:visible')).toContainText('Start again, then drag the clock until');
-  const takeSnapshot = await snapshotsOf(page, 'clock');
-  expect((await takeSnapshot()).layoutFaults).toEqual([]);
+  expect(await figure.evaluate(findLayoutFaults)).toEqual([]);
 });
 
 test('the count says “challenges” wherever that adds no line', async ({ page }) => {
