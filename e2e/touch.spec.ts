@@ -72,7 +72,7 @@ test('a dragged clock snaps to a due time that is near, but the arrow keys pass 
   await expect(slider).toHaveAttribute('aria-valuetext', '21:01:05');
 });
 
-test('a dragged job’s score goes when the finger lifts, and a tap brings it back', async ({ page }) => {
+test('a dragged job’s score disappears when the finger lifts, and a tap brings it back', async ({ page }) => {
   const { figure, slider } = await openSlider(page, 'clock', '/r4-01/', 'Due time of backup');
   const callout = figure.locator('.score-callout');
   const { send, move } = await touch(page, slider);

@@ -42,7 +42,7 @@ export class Records {
   readonly failed = new Set<string>();
   /** The handlers that are still running. */
   readonly running = new Set<Promise<unknown>>();
-  /** The names of the deduplicated jobs whose work another job stands in for. */
+  /** The names of the deduplicated jobs that another job has made unnecessary. */
   readonly #redundant = new Set<string>();
 
   async addJob(queue: Queue, name: string, data: unknown, opts: JobsOptions): Promise<Job> {

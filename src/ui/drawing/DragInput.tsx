@@ -105,7 +105,7 @@ export function DragInput(props: DragInputProps): ReactNode {
     },
     onEnd() {
       onDraggingChange?.(false);
-      // A finger sends no `pointerleave`, so whatever a drag revealed would stay on top of its result.
+      // The input keeps the focus after a drag, so whatever the drag revealed would stay and cover the result.
       if (origin.current) onPointedChange?.(false);
     },
     onScroll: () => axis === 'y' && showHint(handle.current!, 'Tap it first, then drag'),

@@ -109,7 +109,7 @@ export function listDelays<T extends Input>(inputs: readonly T[]): T[] {
   return inputs.some(isEnqueueTime) ? delays : [];
 }
 
-/** Returns the name of a due time or a delay if there is also a priority, which can be an unfamiliar first sort key. */
+/** Returns the name of a due time or a delay if there is also a priority. An unfamiliar first sort key counts as one. */
 export function findPrioritizedDueTime(inputs: readonly Input[], firstKey = ''): string | undefined {
   const isFamiliar = [POINTS, DURATION, ...DELAYS].some((words) => words.test(wordsOf(firstKey)));
   const isPriority = ({ name, kind }: Input): boolean =>
