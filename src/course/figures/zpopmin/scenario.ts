@@ -50,10 +50,13 @@ function start({ prepare, send }: ActionContext<unknown>): Result<ZpopminState> 
 
 function pop(context: ActionContext<ZpopminState>): Result<ZpopminState> {
   let state = { ...context.state, latest: undefined };
-  const deletion = context.prepare('EXISTS', MAIL.pc) === 1 ? ', so the queue deletes its arrival counter' : '';
+  const hadCounter = context.prepare('EXISTS', MAIL.pc) === 1;
   // The wait list is always empty here; the next figure covers it.
   const taken = takeJob(hiding(context, 'RPOPLPUSH'), MAIL);
-  if (taken?.score === undefined) return { state, sentence: `The pop returns nothing${deletion}.` };
+  if (taken?.score === undefined) {
+    const counter = hadCounter ? ', so the queue deletes its arrival counter' : '';
+    return { state, sentence: `The pop returns nothing${counter}.` };
+  }
   state = { ...state, popped: [...state.popped, { member: taken.id, score: taken.score }] };
   if (taken.id === STARVED)
     return { state, sentence: `The worker finally pops ${code(STARVED)}, because no smaller score is left.` };
