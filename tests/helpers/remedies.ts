@@ -30,13 +30,13 @@ export async function recreateScheduler(
   destination = queue,
 ): Promise<void> {
   const { name, template, next, pattern, tz, every, startDate } = (await queue.getJobScheduler(id))!;
-  await removeSchedulerAndRun(queue, id, next);
+  await removeSchedulerAndNextRun(queue, id, next);
   const schedule = every ? { every, startDate: firstFutureTime(next!, every) } : { pattern, tz, startDate };
   await destination.upsertJobScheduler(id, { ...schedule, ...changes } as RepeatOptions, { name, ...template });
 }
 
-/** Step 2 of “Recreate a scheduler”. An evicted scheduler may have no `next`. */
-async function removeSchedulerAndRun(queue: Queue, id: string, next: number | undefined): Promise<void> {
+/** Removes a scheduler and its next run, as in “Recreate a scheduler”. An evicted scheduler may have no `next`. */
+async function removeSchedulerAndNextRun(queue: Queue, id: string, next: number | undefined): Promise<void> {
   await queue.removeJobScheduler(id);
   if (next) await queue.remove(`repeat:${id}:${next}`);
 }
@@ -136,7 +136,7 @@ async function restoreScheduler(
   const next = (await queue.getJobScheduler(id))?.next;
   const run = { id: `repeat:${id}:${next}`, name: template?.name ?? id };
   if (next && !(await isMissing(queue, records, run))) return;
-  await removeSchedulerAndRun(queue, id, next);
+  await removeSchedulerAndNextRun(queue, id, next);
   const start = next && schedule.every ? { startDate: firstFutureTime(next, schedule.every) } : {};
   await queue.upsertJobScheduler(id, { ...schedule, ...start }, template);
 }
