@@ -119,7 +119,9 @@ test.each([
   ['job.scheduled_at * 100 + job.prio', 'solved', 'job.scheduled_at'],
   ['deadline - urgency * 60000', 'failed', 'deadline'],
   ['priority * 1e12 + Date.now() + delayMs', 'solved', 'delayMs'],
-  ['urgency * 1e12 + now + backoff * 1000', 'solved', 'backoff'],
+  ['tier * 1e12 + now + backoffSeconds * 1000', 'solved', 'backoffSeconds'],
+  ['priority * 1e12 + now + seconds * 1000', 'solved', 'seconds'],
+  ['priority * 1e12 + now - boostMs + delay', 'solved', 'delay'],
   ['now + delay - priority * 600000', 'failed', 'delay'],
 ])('reports the due time or delay that %s combines with a priority', (text, result, dueTime) => {
   expect(run(text, NO_SETTINGS)).toMatchObject({ result, dueTime });
@@ -140,6 +142,13 @@ test.each([
   ['now + 2 ** attempts * 1000 + jitter', NO_SETTINGS],
   ['now - priority_boost_ms', NO_SETTINGS],
   ['priority * 1e6 + delayMs', NO_SETTINGS],
+  ['now + delay * 2 ** n', NO_SETTINGS],
+  ['now + interval * attempts', NO_SETTINGS],
+  ['now + delay + rand', NO_SETTINGS],
+  ['urgency * 1e12 + now + backoff * 1000', NO_SETTINGS],
+  ['now - priority * boostMs', NO_SETTINGS],
+  ['now - priority * boostSeconds * 1000', NO_SETTINGS],
+  ['now - priority * minutes_per_level * 60000', NO_SETTINGS],
 ])('finds no due time or delay combined with a priority in %s with the settings %j', (text, settings) => {
   expect(run(text, settings)).toHaveProperty('dueTime', undefined);
 });

@@ -36,11 +36,10 @@ const PRIORITY = /\b(?:p|pri|prio|priority|tier)\b/;
 const POINTS = /\b(?:points?|score|votes?|likes|wins|kills|xp|bid)\b/;
 const DURATION =
   /\b(?:delay|wait|elapsed|duration|lap|age|backoff|timeout|ttl|jitter|spent|taken|remaining|head start|penalty|offset)\b/;
-const DELAYS = [
-  /\b(?:delay|wait|backoff|timeout|ttl|seconds|minutes|attempts?|retry|retries)\b|^(?:time|millis)$/,
-  // Any other amount of time, such as `head_start_ms`.
-  /\S (?:ms|msec|millis|milliseconds|secs?|s|mins?|hours)$/,
-];
+const NAMED_DELAY = /\b(?:delay|wait|backoff|timeout|ttl|attempts?|retry|retries)\b|^(?:time|millis|seconds|minutes)$/;
+// Any other amount of time, such as `head_start_ms`.
+const TIME_WITH_UNIT = /\b(?:seconds|minutes)\b|\S (?:ms|msec|millis|milliseconds|secs?|s|mins?|hours)$/;
+const DELAYS = [NAMED_DELAY, TIME_WITH_UNIT];
 const TIME =
   /\b(?:now|t|ts|time|timestamp|at|date|created|(?:en)?queued|submitted|due|deadline|epoch|unix|millis|micros|nanos|microtime)\b/;
 const UNITS: readonly (readonly [RegExp, TimeUnit])[] = [
@@ -109,12 +108,17 @@ export function listDelays<T extends Input>(inputs: readonly T[]): T[] {
   return inputs.some(isEnqueueTime) ? delays : [];
 }
 
-/** Returns the name of a due time or a delay if there is also a priority. An unfamiliar first sort key counts as one. */
+/**
+ * Returns the name of a due time or a named delay if there is also a priority. Beside a due time, an unfamiliar first sort
+ * key counts as a priority. Beside a delay it doesn't, because it is more often a count of attempts.
+ */
 export function findPrioritizedDueTime(inputs: readonly Input[], firstKey = ''): string | undefined {
   const isFamiliar = [POINTS, DURATION, ...DELAYS].some((words) => words.test(wordsOf(firstKey)));
+  const dueTime = inputs.find(({ isDeadline }) => isDeadline);
+  const guessedPriority = dueTime && !isFamiliar ? firstKey : undefined;
   const isPriority = ({ name, kind }: Input): boolean =>
-    kind === 'whole' && (PRIORITY.test(wordsOf(name)) || (name === firstKey && !isFamiliar));
-  const wait = inputs.find(({ isDeadline }) => isDeadline) ?? listDelays(inputs)[0];
+    kind === 'whole' && (PRIORITY.test(wordsOf(name)) || name === guessedPriority);
+  const wait = dueTime ?? listDelays(inputs).find(({ name }) => NAMED_DELAY.test(wordsOf(name)));
   return inputs.some((input) => input !== wait && isPriority(input)) ? wait?.name : undefined;
 }
 
