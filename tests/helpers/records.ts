@@ -36,6 +36,8 @@ export class Records {
   readonly flows: FlowRecord[] = [];
   /** The arguments with which the application's code declares each scheduler. */
   readonly schedulers: SchedulerSettings[] = [];
+  /** The options that the application's code uses with each deduplication id, even if no such job was recorded. */
+  readonly deduplications = new Map<string, JobsOptions>();
   /** The names of the jobs whose work was done, once for each run. */
   readonly done: string[] = [];
   /** The names of the jobs that failed their last attempt. */
@@ -44,8 +46,11 @@ export class Records {
   readonly running = new Set<Promise<unknown>>();
   /** The names of the deduplicated jobs that another job has made unnecessary. */
   readonly #redundant = new Set<string>();
+  /** Maps the id of each run that has started to its scheduler's id. */
+  readonly #runs = new Map<string, string>();
 
   async addJob(queue: Queue, name: string, data: unknown, opts: JobsOptions): Promise<Job> {
+    if (opts.deduplication) this.deduplications.set(opts.deduplication.id, opts);
     const job = await queue.add(name, data, opts);
     const earlier = this.updatesOf(opts);
     if (opts.deduplication?.replace) for (const update of earlier) this.#redundant.add(update.name);
@@ -65,7 +70,8 @@ export class Records {
   }
 
   /** Runs a job's handler, and records how it ended. */
-  async track<T>({ name, attemptsMade, opts }: Job, handler: () => Promise<T>): Promise<T> {
+  async track<T>({ id, name, attemptsMade, opts, repeatJobKey }: Job, handler: () => Promise<T>): Promise<T> {
+    if (repeatJobKey) this.#runs.set(id!, repeatJobKey);
     // Without a `ttl`, the handler loads the current data, so it does the work of every update so far.
     const updates = opts.deduplication?.ttl ? [] : this.updatesOf(opts);
     const work = handler();
@@ -90,6 +96,11 @@ export class Records {
   /** Lists the jobs that have the same deduplication id as these options, oldest first. */
   updatesOf({ deduplication }: JobsOptions): JobRecord[] {
     return deduplication ? this.jobs.filter(({ opts }) => opts.deduplication?.id === deduplication.id) : [];
+  }
+
+  /** Lists the due times of a scheduler's runs so far, in Unix ms, oldest first. */
+  dueTimesOf(schedulerId: string): number[] {
+    return [...this.#runs].filter(([, key]) => key === schedulerId).map(([id]) => Number(id.split(':').at(-1)));
   }
 
   needsToRun(name: string): boolean {

@@ -22,18 +22,25 @@ export async function retryIfReady(job: Job, parentQueue: Queue): Promise<boolea
   return true;
 }
 
-/** “Recreate a scheduler” in `zrem-kills-schedule.mdx`. */
+/**
+ * “Recreate a scheduler” in `zrem-kills-schedule.mdx`.
+ * @param changes new options for the schedule. If it has a `limit`, pass the number of runs so far as `count`.
+ */
 export async function recreateScheduler(
   queue: Queue,
   id: string,
   changes: RepeatOptions = {},
   destination = queue,
 ): Promise<void> {
-  const { name, template, next, pattern, tz, every, startDate } = (await queue.getJobScheduler(id))!;
+  const { name, template, next, pattern, tz, every, startDate, limit } = (await queue.getJobScheduler(id))!;
+  const times = every ? { every, startDate: firstFutureTime(next!, every) } : { pattern, tz, startDate };
+  const schedule = { ...times, limit, ...changes } as RepeatOptions;
+  if (hasFinished(schedule)) return;
   await removeSchedulerAndNextRun(queue, id, next);
-  const schedule = every ? { every, startDate: firstFutureTime(next!, every) } : { pattern, tz, startDate };
-  await destination.upsertJobScheduler(id, { ...schedule, ...changes } as RepeatOptions, { name, ...template });
+  await destination.upsertJobScheduler(id, schedule, { name, ...template });
 }
+
+const hasFinished = ({ count = 0, limit = Infinity }: RepeatOptions): boolean => count >= limit;
 
 /** Removes a scheduler and its next run, as in “Recreate a scheduler”. An evicted scheduler may have no `next`. */
 async function removeSchedulerAndNextRun(queue: Queue, id: string, next: number | undefined): Promise<void> {
@@ -71,8 +78,11 @@ export async function restoreLostJobs(queue: Queue, records: Records, { isAfterF
   await Promise.allSettled(records.running);
   for (const job of records.jobs.filter(({ name, opts }) => !opts.deduplication && !records.done.includes(name)))
     if (await isMissing(queue, records, job)) await restoreJob(queue, records, job, isAfterFailover);
+  for (const [key, opts] of records.deduplications)
+    if (!isAfterFailover && !isThrottled(opts)) await removeDeadKey(queue, records, key);
   for (const job of records.jobs.filter(({ opts }) => opts.deduplication))
-    if (await isMissing(queue, records, job)) await restoreDeduplicatedJob(queue, records, job, isAfterFailover);
+    if ((await isMissing(queue, records, job)) && records.needsToRun(job.name))
+      await restoreDeduplicatedJob(queue, job);
   for (const settings of records.schedulers) await restoreScheduler(queue, records, settings);
   for (const flow of records.flows) if (await isBroken(queue, records, flow.top)) await replaceFlow(queue, flow);
 }
@@ -103,26 +113,19 @@ async function restoreJob(queue: Queue, records: Records, job: JobRecord, isAfte
   job.id = jobId;
 }
 
-/** Removes a dead key, and adds the job as the application would if its work still needs doing. */
-async function restoreDeduplicatedJob(
-  queue: Queue,
-  records: Records,
-  job: JobRecord,
-  isAfterFailover: boolean,
-): Promise<void> {
+/** Removes a deduplication key if the job that it names is missing. */
+async function removeDeadKey(queue: Queue, records: Records, key: string): Promise<void> {
+  const id = await queue.getDeduplicationJobId(key);
+  if (!id) return;
+  // The records may not have this job, so its deduplication id has to identify it.
+  const job = await queue.getJob(id);
+  if (job?.deduplicationId !== key || (await isMissing(queue, records, { id, name: job.name })))
+    await queue.removeDeduplicationKey(key);
+}
+
+/** Adds a deduplicated job as the application would, with a new id. */
+async function restoreDeduplicatedJob(queue: Queue, job: JobRecord): Promise<void> {
   const { jobId: _, ...opts } = job.opts;
-  const key = opts.deduplication!.id;
-
-  const id = !isAfterFailover && !isThrottled(opts) && (await queue.getDeduplicationJobId(key));
-  if (id) {
-    // BullMQ gives a kept duplicate an id that the records never see, so the key could name any of the updates.
-    const missing = await Promise.all(
-      records.updatesOf(opts).map(({ name }) => isMissing(queue, records, { id, name })),
-    );
-    if (missing.every(Boolean)) await queue.removeDeduplicationKey(key);
-  }
-
-  if (!records.needsToRun(job.name)) return;
   if (isThrottled(opts)) delete opts.deduplication;
   job.id = (await queue.add(job.name, job.data, opts)).id!;
 }
@@ -131,14 +134,20 @@ async function restoreDeduplicatedJob(
 async function restoreScheduler(
   queue: Queue,
   records: Records,
-  [id, schedule, template]: SchedulerSettings,
+  [id, original, template]: SchedulerSettings,
 ): Promise<void> {
   const next = (await queue.getJobScheduler(id))?.next;
   const run = { id: `repeat:${id}:${next}`, name: template?.name ?? id };
   if (next && !(await isMissing(queue, records, run))) return;
+
+  const { immediately: _, ...schedule } = original;
+  const dueTimes = records.dueTimesOf(id);
+  if (schedule.limit) schedule.count = dueTimes.length;
+  if (hasFinished(schedule)) return;
+  const usualTime = next ?? dueTimes.at(-1);
+  if (schedule.every && usualTime) schedule.startDate = firstFutureTime(usualTime, schedule.every);
   await removeSchedulerAndNextRun(queue, id, next);
-  const start = next && schedule.every ? { startDate: firstFutureTime(next, schedule.every) } : {};
-  await queue.upsertJobScheduler(id, { ...schedule, ...start }, template);
+  await queue.upsertJobScheduler(id, schedule, template);
 }
 
 const parentsFirst = (node: FlowNode): FlowNode[] => [node, ...node.children.flatMap(parentsFirst)];

@@ -108,9 +108,11 @@ const LOST_JOBS: readonly Advice[] = [
         '`queue.remove(id)`…after a restart or failover, or if another job has that id…wait and repeat the step',
         'only if the work still needs doing',
         'its original options…the time that is left…If it had no `jobId`, derive one…Save that id in the record',
-        'Don’t use these steps…After eviction, [remove a key]…only if `queue.getDeduplicationJobId()` names a missing job',
-        'never in throttle mode…if the work still needs doing, add the job as your application normally would',
-        'with current data and a new id. In throttle mode, leave out `deduplication`',
+        'Don’t use these steps…Unless the cause was a restart or failover, pass every deduplication id that you use',
+        'If the job that it names is missing, [remove the key]…even if you have no record of that job or its work is done',
+        'whatever the cause, if a job is missing and its work still needs doing, add it as your application normally would',
+        'with current data and a new id. In throttle mode, leave the key alone, and add the job without `deduplication`',
+        'An old job can still run last',
         'If the scheduler or its pending run is still missing, [recreate the scheduler]…with the settings in your code',
         'a missing job still needs to run…when every child is `completed` or missing…failed its last attempt',
         'keep its queues paused…`queue.remove()`, parents first…Never remove an id that another job has',
@@ -163,7 +165,7 @@ const LOST_JOBS: readonly Advice[] = [
   },
   {
     title: 'a job of each kind is restored after a script fails',
-    says: { 'note atomic-not-rollback': 'delete the bad key…[restore it]…as you would after eviction' },
+    says: { 'note atomic-not-rollback': 'delete the bad key…[restore it]' },
     flow: orderFlow({}, DELAYED),
     async follow() {
       await app.run();
@@ -229,6 +231,24 @@ const SCHEDULERS: readonly Advice[] = [
       follow: () => app.redis(mistake).then(reviveScheduler),
     })),
   ),
+  {
+    // This row only ties the steps to their wording. Their cases are in `recreated-scheduler.slow.test.ts`.
+    title: 'a recreated scheduler keeps within its limit',
+    says: {
+      'note zrem-kills-schedule': [
+        'count its runs in your own records, and leave it alone if it has finished',
+        'Keep any `limit`, and set the schedule’s `count` to the number of runs so far',
+        'Leave out `immediately`…start from the saved `next` or a past run’s due time',
+      ].join('…'),
+    },
+    schedule: { ...HOURLY, limit: 2 },
+    async follow() {
+      setClock('01:00');
+      await app.run();
+      await recreateScheduler(app.queue, 'hourly', { count: app.records.dueTimesOf('hourly').length });
+    },
+    outcome: { scheduler: ['01:00', '02:00'] },
+  },
   {
     title: 'an upsert without the template erases the data',
     says: { 'note zrem-kills-schedule': 'Without the saved `name` and `template`' },
@@ -310,7 +330,7 @@ const SCHEDULERS: readonly Advice[] = [
     title: 'a repeatable job from BullMQ 4 is revived, and then removed',
     says: {
       'note zrem-kills-schedule':
-        'use your original `queue.add()`…Remove `immediately`…add the job again with the same `repeat` options',
+        'use your original `queue.add()`…remove `immediately` from your code…add the job again with the same `repeat` options, but set `count` and leave out `immediately`',
       'note schedule-wont-go-away': '`queue.removeRepeatableByKey(key)`',
     },
     async follow() {

@@ -1,7 +1,9 @@
 /**
- * Every test of “Restore lost jobs” in `jobs-vanish.mdx`, and of that note's fix for the id counter. The steps always go
- * through all the records, which include survivors and finished jobs, with a worker running and a replica.
+ * The tests of “Restore lost jobs” in `jobs-vanish.mdx`, and of that note's fix for the id counter. The steps always go
+ * through all the records, which include survivors and finished jobs, with a worker running and a replica. The cases
+ * that need a fake clock are in `recreated-scheduler.slow.test.ts`.
  */
+import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect } from 'vitest';
 import { DAY, HOUR } from '#lib/time.ts';
@@ -37,6 +39,41 @@ async function startSlowJob(shop, name, add = () => shop.add(name, { jobId: name
   await started.promise;
   return finished.resolve;
 }
+
+/**
+ * Makes `keepLastIfActive` create `save-2`, and runs an action while that job is waiting.
+ * @param add defaults to adding `save-2` without recording it
+ */
+async function withKeptDuplicate(shop, action, add = () => shop.queue.add('save-2', {}, keepingLast('save'))) {
+  const finishJob = await startSlowJob(shop, 'save-1', () => shop.add('save-1', keepingLast('save')));
+  await add();
+  await whilePaused(shop, async () => {
+    finishJob();
+    await until(async () => (await shop.queue.getActiveCount()) === 0);
+    await action();
+  });
+}
+
+/**
+ * Ways to leave the key `save` pointing to a missing job. Each one keeps the job's hash, because BullMQ 6 would otherwise
+ * replace the key itself.
+ */
+const DEAD_KEYS = {
+  async 'a job whose work is done'(shop) {
+    const finishJob = await startSlowJob(shop, 'save-1', () => shop.add('save-1', simple('save')));
+    await shop.evict('active');
+    const refused = once(shop.worker, 'error');
+    finishJob();
+    await refused;
+  },
+  async 'a job whose add() threw'(shop) {
+    await shop.server.call('SET', 'bull:mail:events', 'oops');
+    await expect(shop.add('save-1', simple('save'))).rejects.toThrow('WRONGTYPE');
+    await shop.server.call('DEL', 'bull:mail:events');
+  },
+  'a job that keepLastIfActive created': (shop) =>
+    withKeptDuplicate(shop, () => shop.server.call('DEL', 'bull:mail:wait', 'bull:mail:paused')),
+};
 
 async function addTrip(shop) {
   await shop.addFlow(TRIP);
@@ -106,6 +143,14 @@ describe.concurrent.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
       expect(await shop.queue.getWaitingCount()).toBe(0);
       finishJob();
       expect(await shop.finish()).toEqual(['save-1', 'save-3']);
+    });
+
+    test('a waiting job that keepLastIfActive created keeps its key, although it has no record', async ({ shop }) => {
+      await withKeptDuplicate(shop, async () => {
+        await shop.restore();
+        await shop.add('save-3', keepingLast('save'));
+      });
+      expect(await shop.finish()).toEqual(['save-1', 'save-2']);
     });
 
     test('replacing a healthy flow repeats its completed child', async ({ shop }) => {
@@ -354,18 +399,23 @@ describe.concurrent.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     test('a lost keepLastIfActive duplicate is restored, and its key stops blocking later updates', async ({
       shop,
     }) => {
-      const finishJob = await startSlowJob(shop, 'save-1', () => shop.add('save-1', keepingLast('save')));
-      await shop.add('save-2', keepingLast('save'));
-      await whilePaused(shop, async () => {
-        finishJob();
-        await until(async () => (await shop.queue.getActiveCount()) === 0);
-        await shop.evict(await shop.queue.getDeduplicationJobId('save'));
-      });
+      const evictDuplicate = async () => shop.evict(await shop.queue.getDeduplicationJobId('save'));
+      await withKeptDuplicate(shop, evictDuplicate, () => shop.add('save-2', keepingLast('save')));
       await shop.untilIdle();
       await shop.restore();
       await shop.untilIdle();
       await shop.add('save-3', keepingLast('save'));
       expect(await shop.finish()).toEqual(['save-1', 'save-2', 'save-3']);
+    });
+
+    test('an old keepLastIfActive duplicate can run after the job that the steps add', async ({ shop }) => {
+      const finishJob = await startSlowJob(shop, 'save-1', () => shop.add('save-1', keepingLast('save')));
+      await shop.queue.add('save-2', {}, keepingLast('save'));
+      await shop.evict('active');
+      finishJob();
+      await shop.add('save-3', keepingLast('save'));
+      await shop.restore();
+      expect(await shop.finish()).toEqual(['save-1', 'save-3', 'save-2']);
     });
 
     test.for([{ every: 200 }, { pattern: '* * * * * *' }])(
@@ -398,6 +448,20 @@ describe.concurrent.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
       await shop.drain();
       const { next } = await shop.queue.getJobScheduler('digest');
       expect(await shop.queue.getRanges(['delayed'], 0, -1)).toEqual([`repeat:digest:${next}`]);
+    });
+  });
+
+  describe.each(Object.entries(DEAD_KEYS))('the dead deduplication key of %s', (_, loseJob) => {
+    test.for([
+      ['blocks the next update if it is left alone', () => {}, 0],
+      ['lets the next update through after the steps', (shop) => shop.restore(), 1],
+    ])('%s', async ([, restore, runs], { shop }) => {
+      await loseJob(shop);
+      await restore(shop);
+      const before = [...shop.records.done];
+      await shop.add('update', shop.records.deduplications.get('save'));
+      await shop.untilIdle();
+      expect(shop.records.done).toEqual([...before, ...Array(runs).fill('update')]);
     });
   });
 

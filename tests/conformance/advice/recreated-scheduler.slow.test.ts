@@ -1,0 +1,170 @@
+/** How “Recreate a scheduler” treats `limit` and `immediately`, with a worker running and a fake clock. */
+import * as four from 'bullmq-4';
+import * as five from 'bullmq-5';
+import { afterEach, beforeEach, describe, expect, vi } from 'vitest';
+import { HOUR } from '#lib/time.ts';
+import { direct, test as deploymentTest, until } from '../../helpers/deployment.ts';
+import { BULLMQ_VERSIONS } from '../../helpers/lived-in-queue.ts';
+import { loadRecipe } from '../../helpers/recipe.ts';
+import { recreateScheduler } from '../../helpers/remedies.ts';
+import { at, HOURLY } from './mixed-queue.ts';
+import { RecordedQueue } from './recorded-queue.ts';
+
+const ID = 'instalments';
+const TEMPLATE = { name: 'instalment', data: { loan: 7 }, opts: { removeOnComplete: true } };
+const SCHEDULES = { pattern: HOURLY, every: { every: HOUR, startDate: at('01:00') } };
+const LIMIT = 5;
+const ON_TIME = [1, 2, 3, 4, 5];
+const OVERRUN = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+
+const upsertIfChanged = loadRecipe('fix-upsert-if-changed');
+const timeAt = (hour: number) => at('00:00') + hour * HOUR;
+const currentHour = () => (Date.now() - at('00:00')) / HOUR;
+
+/** Returns a function that advances the clock to an hour of the day, and lists the hours of the instalments so far. */
+function createClock({ queue, worker }) {
+  const hours = [];
+  // A `completed` event could arrive after the queue looks idle and the clock has moved on.
+  worker.on('active', ({ name }) => name === TEMPLATE.name && hours.push(currentHour()));
+  return async (end: number) => {
+    for (let hour = currentHour(); hour <= end; hour += 0.5) {
+      vi.setSystemTime(timeAt(hour));
+      // The worker sleeps in real time, so an ordinary job has to wake it.
+      const { id } = await queue.add('wake-up', {});
+      await until(async () => (await queue.getJobState(id)) === 'completed');
+      await until(async () => (await queue.getJobCountByTypes('waiting', 'active')) === 0);
+    }
+    return hours;
+  };
+}
+
+beforeEach(() => void vi.setSystemTime(timeAt(0.5)));
+afterEach(() => vi.useRealTimers());
+
+describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
+  const test = deploymentTest.extend({
+    shop: async ({ app }, provide) => provide(await RecordedQueue.start(app, bullmq)),
+    runUntil: async ({ shop }, provide) => provide(createClock(shop)),
+  });
+  const fifthRun = `repeat:${ID}:${timeAt(5)}`;
+
+  describe.each(Object.entries(SCHEDULES))('a schedule with %s and a limit of five', (option, schedule) => {
+    const add = ({ records, queue }) => records.addScheduler(queue, ID, { ...schedule, limit: LIMIT }, TEMPLATE);
+    const restart = ({ queue }, changes = {}) =>
+      upsertIfChanged(queue, ID, { ...schedule, limit: LIMIT, ...changes }, TEMPLATE);
+    const recreate = ({ records, queue }, changes = {}) =>
+      recreateScheduler(queue, ID, { ...changes, count: records.dueTimesOf(ID).length });
+
+    test.for([
+      ['nine times without count', ({ queue }) => recreateScheduler(queue, ID), OVERRUN],
+      ['five times with count', recreate, ON_TIME],
+    ])('runs %s when it is recreated after a ZREM', async ([, repair, hours], { shop, runUntil }) => {
+      await add(shop);
+      await runUntil(4.5);
+      await shop.server.call('ZREM', 'bull:mail:delayed', fifthRun);
+      await repair(shop);
+      await restart(shop);
+      expect(await runUntil(11)).toEqual(hours);
+    });
+
+    test.for([
+      ['the delayed set', ['delayed']],
+      ['its run’s hash', [fifthRun]],
+      ['its own hash', [`repeat:${ID}`]],
+      ['both sets and both hashes', ['repeat', 'delayed', `repeat:${ID}`, fifthRun]],
+    ])('runs five times, at its usual times, after it loses %s', async ([, keys], { shop, runUntil }) => {
+      await add(shop);
+      await runUntil(4.5);
+      await shop.evict(...keys);
+      await shop.restore();
+      await restart(shop);
+      expect(await runUntil(7)).toEqual(ON_TIME);
+    });
+
+    test('runs five times through two changes of interval, each followed by a restart', async ({ shop, runUntil }) => {
+      await add(shop);
+      for (const [hour, interval] of [
+        [1.5, 2],
+        [4.5, 3],
+      ]) {
+        await runUntil(hour);
+        const changes = option === 'pattern' ? { pattern: `0 */${interval} * * *` } : { every: interval * HOUR };
+        await recreate(shop, changes);
+        await restart(shop, changes);
+      }
+      expect(await runUntil(15)).toEqual([1, 2, 4, 6, 9]);
+    });
+
+    test.for([
+      ['it is recreated', recreate],
+      ['lost jobs are restored', (shop) => shop.restore()],
+    ])('stays finished if %s after its last run, and the server restarts', async ([, repair], { shop, runUntil }) => {
+      await add(shop);
+      await runUntil(5.5);
+      await repair(shop);
+      await restart(shop);
+      expect(await runUntil(7)).toEqual(ON_TIME);
+    });
+  });
+
+  describe.each([
+    [['repeat'], [5]],
+    [['repeat', 'delayed'], []],
+  ])('a cron schedule with immediately that loses %j but not its run’s hash', (keys, pendingRun) => {
+    const schedule = { ...HOURLY, immediately: true };
+    const EARLIER = [0.5, 1, 2, 3, 4];
+
+    async function loseKeys(shop, runUntil) {
+      await shop.records.addScheduler(shop.queue, ID, schedule, TEMPLATE);
+      await runUntil(4.5);
+      await shop.evict(...keys);
+    }
+
+    test('stops again without an error if it is recreated with immediately', async ({ shop, runUntil }) => {
+      await loseKeys(shop, runUntil);
+      await shop.queue.upsertJobScheduler(ID, schedule, TEMPLATE);
+      expect(await runUntil(7)).toEqual([...EARLIER, 4.5, ...pendingRun]);
+    });
+
+    test('carries on without immediately, once the upsert is repeated after that run’s due time', async ({
+      shop,
+      runUntil,
+    }) => {
+      await loseKeys(shop, runUntil);
+      await expect(shop.restore()).rejects.toThrow('job ID already exists');
+      await runUntil(5.5);
+      await shop.restore();
+      await upsertIfChanged(shop.queue, ID, schedule, TEMPLATE);
+      expect(await runUntil(7)).toEqual([...EARLIER, ...pendingRun, 6, 7]);
+    });
+  });
+});
+
+// BullMQ 6 has no `repeat` option.
+describe.each([
+  { version: '5.81.6', bullmq: five },
+  { version: '4.18.3', bullmq: four },
+])('BullMQ $version', ({ bullmq }) => {
+  describe.each([HOURLY, { every: HOUR }])('a job with a limit of five and repeat: %j', (schedule) => {
+    deploymentTest.for([
+      ['nine times without count', {}, OVERRUN],
+      ['five times with count', { count: 4 }, ON_TIME],
+    ])('runs %s when it is added again', async ([, changes, hours], { app }) => {
+      app.bullmq = bullmq;
+      const server = await app.server();
+      const queue = app.queue(direct(server));
+      const runUntil = createClock({ queue, worker: app.worker(direct(server)) });
+      const add = (options) => queue.add(TEMPLATE.name, {}, { repeat: { ...schedule, limit: LIMIT, ...options } });
+      const { repeatJobKey: id } = await add();
+      await runUntil(4.5);
+
+      const [run] = await queue.getDelayed();
+      await server.call('ZREM', 'bull:mail:delayed', run.id);
+      // BullMQ 4 has no schedulers, and a leftover hash would block the add.
+      await (bullmq === five ? queue.removeJobScheduler(id) : server.call('DEL', `bull:mail:${run.id}`));
+      await queue.remove(run.id);
+      await add(changes);
+      expect(await runUntil(11)).toEqual(hours);
+    });
+  });
+});
