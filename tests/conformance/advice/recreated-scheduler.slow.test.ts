@@ -98,7 +98,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     test.for([
       ['it is recreated', recreate],
       ['lost jobs are restored', (shop) => shop.restore()],
-    ])('stays finished if %s after its last run, and the server restarts', async ([, repair], { shop, runUntil }) => {
+    ])('stays finished if %s after its last run, and the app restarts', async ([, repair], { shop, runUntil }) => {
       await add(shop);
       await runUntil(5.5);
       await repair(shop);

@@ -109,8 +109,8 @@ export function listDelays<T extends Input>(inputs: readonly T[]): T[] {
 }
 
 /**
- * Returns the name of a due time or a named delay if there is also a priority. Beside a due time, an unfamiliar first sort
- * key counts as a priority. Beside a delay it doesn't, because it is more often a count of attempts.
+ * Returns the name of a due time or a named delay if there is also a priority. An unfamiliar first sort key counts as a
+ * priority only if there is a due time, because in a formula with a delay it is more often a count of attempts.
  */
 export function findPrioritizedDueTime(inputs: readonly Input[], firstKey = ''): string | undefined {
   const isFamiliar = [POINTS, DURATION, ...DELAYS].some((words) => words.test(wordsOf(firstKey)));
