@@ -1,5 +1,5 @@
 /** What an application's database knows about its jobs. It doesn't know which of them Redis has lost. */
-import type { FlowJob, FlowProducer, Job, JobNode, JobsOptions, Queue } from 'bullmq';
+import type { FlowJob, FlowProducer, Job, JobNode, JobsOptions, Queue, RepeatOptions } from 'bullmq';
 
 export interface JobRecord {
   id: string;
@@ -34,8 +34,10 @@ const toNode = ({ job, children = [] }: JobNode): FlowNode => ({
 export class Records {
   readonly jobs: JobRecord[] = [];
   readonly flows: FlowRecord[] = [];
-  /** The arguments with which the application's code declares each scheduler. */
-  readonly schedulers: SchedulerSettings[] = [];
+  /** The arguments with which the application's code declares each scheduler, by id. */
+  readonly schedulers = new Map<string, SchedulerSettings>();
+  /** The ids of the schedulers whose handler does nothing once there have been enough runs. */
+  readonly countedByHandler = new Set<string>();
   /** The options that the application's code uses with each deduplication id, even if no such job was recorded. */
   readonly deduplications = new Map<string, JobsOptions>();
   /** The names of the jobs whose work was done, once for each run. */
@@ -48,6 +50,8 @@ export class Records {
   readonly #redundant = new Set<string>();
   /** Maps the id of each run that has started to its scheduler's id. */
   readonly #runs = new Map<string, string>();
+  /** Each scheduler's `limit` before anyone lowered it, which is how many times it should run in total. */
+  readonly #originalLimits = new Map<string, number>();
 
   async addJob(queue: Queue, name: string, data: unknown, opts: JobsOptions): Promise<Job> {
     if (opts.deduplication) this.deduplications.set(opts.deduplication.id, opts);
@@ -65,8 +69,16 @@ export class Records {
   }
 
   async addScheduler(queue: Queue, ...settings: SchedulerSettings): Promise<void> {
-    this.schedulers.push(settings);
+    const [id, { limit = Infinity }] = settings;
+    this.schedulers.set(id, settings);
+    this.#originalLimits.set(id, limit);
     await queue.upsertJobScheduler(...settings);
+  }
+
+  /** Changes a scheduler's options in the application's code, but not in Redis. */
+  editSchedule(id: string, changes: RepeatOptions): void {
+    const [, schedule, template] = this.schedulers.get(id)!;
+    this.schedulers.set(id, [id, { ...schedule, ...changes }, template]);
   }
 
   /** Runs a job's handler, and records how it ended. */
@@ -101,6 +113,11 @@ export class Records {
   /** Lists the due times of a scheduler's runs so far, in Unix ms, oldest first. */
   dueTimesOf(schedulerId: string): number[] {
     return [...this.#runs].filter(([, key]) => key === schedulerId).map(([id]) => Number(id.split(':').at(-1)));
+  }
+
+  /** Counts a scheduler's runs that have yet to start. Returns `Infinity` if it has no `limit`. */
+  countRunsLeft(schedulerId: string): number {
+    return this.#originalLimits.get(schedulerId)! - this.dueTimesOf(schedulerId).length;
   }
 
   needsToRun(name: string): boolean {

@@ -23,8 +23,9 @@ export async function retryIfReady(job: Job, parentQueue: Queue): Promise<boolea
 }
 
 /**
- * “Recreate a scheduler” in `zrem-kills-schedule.mdx`.
- * @param changes new options for the schedule. If it has a `limit`, pass the number of runs so far as `count`.
+ * “Recreate a scheduler” in `zrem-kills-schedule.mdx`. For a schedule with a `limit`, call it through
+ * {@link recreateWithinLimit}.
+ * @param changes new options for the schedule
  */
 export async function recreateScheduler(
   queue: Queue,
@@ -35,12 +36,25 @@ export async function recreateScheduler(
   const { name, template, next, pattern, tz, every, startDate, limit } = (await queue.getJobScheduler(id))!;
   const times = every ? { every, startDate: firstFutureTime(next!, every) } : { pattern, tz, startDate };
   const schedule = { ...times, limit, ...changes } as RepeatOptions;
-  if (hasFinished(schedule)) return;
   await removeSchedulerAndNextRun(queue, id, next);
   await destination.upsertJobScheduler(id, schedule, { name, ...template });
 }
 
-const hasFinished = ({ count = 0, limit = Infinity }: RepeatOptions): boolean => count >= limit;
+/**
+ * Recreates a scheduler, unless it has finished. Any `limit` is lowered to the runs that are left, in Redis and then in
+ * the code, unless the handler counts the runs.
+ */
+export async function recreateWithinLimit(
+  records: Records,
+  id: string,
+  recreate: (changes: RepeatOptions) => Promise<void>,
+): Promise<void> {
+  const limit = records.countRunsLeft(id);
+  if (limit <= 0) return;
+  const changes = limit === Infinity || records.countedByHandler.has(id) ? {} : { limit };
+  await recreate(changes);
+  records.editSchedule(id, changes);
+}
 
 /** Removes a scheduler and its next run, as in “Recreate a scheduler”. An evicted scheduler may have no `next`. */
 async function removeSchedulerAndNextRun(queue: Queue, id: string, next: number | undefined): Promise<void> {
@@ -83,7 +97,7 @@ export async function restoreLostJobs(queue: Queue, records: Records, { isAfterF
   for (const job of records.jobs.filter(({ opts }) => opts.deduplication))
     if ((await isMissing(queue, records, job)) && records.needsToRun(job.name))
       await restoreDeduplicatedJob(queue, job);
-  for (const settings of records.schedulers) await restoreScheduler(queue, records, settings);
+  for (const settings of records.schedulers.values()) await restoreScheduler(queue, records, settings);
   for (const flow of records.flows) if (await isBroken(queue, records, flow.top)) await replaceFlow(queue, flow);
 }
 
@@ -123,7 +137,7 @@ async function removeDeadKey(queue: Queue, records: Records, key: string): Promi
     await queue.removeDeduplicationKey(key);
 }
 
-/** Adds a deduplicated job as the application would, with a new id. */
+/** Adds a deduplicated job as the application would, with a new job id. */
 async function restoreDeduplicatedJob(queue: Queue, job: JobRecord): Promise<void> {
   const { jobId: _, ...opts } = job.opts;
   if (isThrottled(opts)) delete opts.deduplication;
@@ -141,13 +155,12 @@ async function restoreScheduler(
   if (next && !(await isMissing(queue, records, run))) return;
 
   const { immediately: _, ...schedule } = original;
-  const dueTimes = records.dueTimesOf(id);
-  if (schedule.limit) schedule.count = dueTimes.length;
-  if (hasFinished(schedule)) return;
-  const usualTime = next ?? dueTimes.at(-1);
+  const usualTime = next ?? records.dueTimesOf(id).at(-1);
   if (schedule.every && usualTime) schedule.startDate = firstFutureTime(usualTime, schedule.every);
-  await removeSchedulerAndNextRun(queue, id, next);
-  await queue.upsertJobScheduler(id, schedule, template);
+  await recreateWithinLimit(records, id, async (changes) => {
+    await removeSchedulerAndNextRun(queue, id, next);
+    await queue.upsertJobScheduler(id, { ...schedule, ...changes }, template);
+  });
 }
 
 const parentsFirst = (node: FlowNode): FlowNode[] => [node, ...node.children.flatMap(parentsFirst)];

@@ -26,6 +26,7 @@ import {
   removeExpiredJobs,
   restoreLostJobs,
   retryIfReady,
+  recreateWithinLimit,
 } from '../../helpers/remedies.ts';
 import { ADVICE_TEXT, loadCode } from './advice-text.ts';
 import { migrateFromBull, migrateFromBullMQ } from './migration-steps.ts';
@@ -108,10 +109,10 @@ const LOST_JOBS: readonly Advice[] = [
         '`queue.remove(id)`…after a restart or failover, or if another job has that id…wait and repeat the step',
         'only if the work still needs doing',
         'its original options…the time that is left…If it had no `jobId`, derive one…Save that id in the record',
-        'Don’t use these steps…Unless the cause was a restart or failover, pass every deduplication id that you use',
+        'Don’t use these steps…Unless the cause was a restart or failover, pass every deduplication id that isn’t in throttle mode',
         'If the job that it names is missing, [remove the key]…even if you have no record of that job or its work is done',
         'whatever the cause, if a job is missing and its work still needs doing, add it as your application normally would',
-        'with current data and a new id. In throttle mode, leave the key alone, and add the job without `deduplication`',
+        'with current data and a new job id. In throttle mode, add it without `deduplication`',
         'An old job can still run last',
         'If the scheduler or its pending run is still missing, [recreate the scheduler]…with the settings in your code',
         'a missing job still needs to run…when every child is `completed` or missing…failed its last attempt',
@@ -236,16 +237,18 @@ const SCHEDULERS: readonly Advice[] = [
     title: 'a recreated scheduler keeps within its limit',
     says: {
       'note zrem-kills-schedule': [
-        'count its runs in your own records, and leave it alone if it has finished',
-        'Keep any `limit`, and set the schedule’s `count` to the number of runs so far',
+        'count the runs that have started, from your own records, and leave it alone if it has finished',
+        'Lower it to the runs that are left, and then do the same in your code',
+        'keep the limit and [count the runs in your handler](/field-notes/limit-begins-anew/) instead',
         'Leave out `immediately`…start from the saved `next` or a past run’s due time',
       ].join('…'),
+      'note limit-begins-anew': 'Record each run in your own database…do nothing once there have been enough',
     },
     schedule: { ...HOURLY, limit: 2 },
     async follow() {
       setClock('01:00');
       await app.run();
-      await recreateScheduler(app.queue, 'hourly', { count: app.records.dueTimesOf('hourly').length });
+      await recreateWithinLimit(app.records, 'hourly', (changes) => recreateScheduler(app.queue, 'hourly', changes));
     },
     outcome: { scheduler: ['01:00', '02:00'] },
   },
@@ -258,7 +261,8 @@ const SCHEDULERS: readonly Advice[] = [
   {
     title: 'an interval is changed',
     says: {
-      'note changed-interval': '[Recreate the scheduler]…pass the saved `next` as `startDate`',
+      'note changed-interval':
+        '[Recreate the scheduler]…set `startDate` to when you want the next run…The saved `next` keeps the pending run’s time',
       'note old-offset': '[recreate the scheduler]',
     },
     schedule: INTERVAL,
@@ -330,7 +334,7 @@ const SCHEDULERS: readonly Advice[] = [
     title: 'a repeatable job from BullMQ 4 is revived, and then removed',
     says: {
       'note zrem-kills-schedule':
-        'use your original `queue.add()`…remove `immediately` from your code…add the job again with the same `repeat` options, but set `count` and leave out `immediately`',
+        'use your original `queue.add()`…remove `immediately` from your code…add the job again with the same `repeat` options, but treat `limit` and `immediately` as described above',
       'note schedule-wont-go-away': '`queue.removeRepeatableByKey(key)`',
     },
     async follow() {

@@ -1,12 +1,12 @@
-/** How “Recreate a scheduler” treats `limit` and `immediately`, with a worker running and a fake clock. */
+/** How “Recreate a scheduler” treats `limit`, `startDate` and `immediately`, with a worker running and a fake clock. */
 import * as four from 'bullmq-4';
 import * as five from 'bullmq-5';
 import { afterEach, beforeEach, describe, expect, vi } from 'vitest';
-import { HOUR } from '#lib/time.ts';
+import { DAY, HOUR } from '#lib/time.ts';
 import { direct, test as deploymentTest, until } from '../../helpers/deployment.ts';
 import { BULLMQ_VERSIONS } from '../../helpers/lived-in-queue.ts';
 import { loadRecipe } from '../../helpers/recipe.ts';
-import { recreateScheduler } from '../../helpers/remedies.ts';
+import { recreateScheduler, recreateWithinLimit } from '../../helpers/remedies.ts';
 import { at, HOURLY } from './mixed-queue.ts';
 import { RecordedQueue } from './recorded-queue.ts';
 
@@ -50,14 +50,13 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
 
   describe.each(Object.entries(SCHEDULES))('a schedule with %s and a limit of five', (option, schedule) => {
     const add = ({ records, queue }) => records.addScheduler(queue, ID, { ...schedule, limit: LIMIT }, TEMPLATE);
-    const restart = ({ queue }, changes = {}) =>
-      upsertIfChanged(queue, ID, { ...schedule, limit: LIMIT, ...changes }, TEMPLATE);
+    const restart = ({ records, queue }) => upsertIfChanged(queue, ...records.schedulers.get(ID));
     const recreate = ({ records, queue }, changes = {}) =>
-      recreateScheduler(queue, ID, { ...changes, count: records.dueTimesOf(ID).length });
+      recreateWithinLimit(records, ID, (lowered) => recreateScheduler(queue, ID, { ...changes, ...lowered }));
 
     test.for([
-      ['nine times without count', ({ queue }) => recreateScheduler(queue, ID), OVERRUN],
-      ['five times with count', recreate, ON_TIME],
+      ['nine times with the same limit', ({ queue }) => recreateScheduler(queue, ID), OVERRUN],
+      ['five times with a lower limit', recreate, ON_TIME],
     ])('runs %s when it is recreated after a ZREM', async ([, repair, hours], { shop, runUntil }) => {
       await add(shop);
       await runUntil(4.5);
@@ -66,6 +65,37 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
       await restart(shop);
       expect(await runUntil(11)).toEqual(hours);
     });
+
+    test('gets its full limit back at the next restart if the code still has it', async ({ shop, runUntil }) => {
+      await add(shop);
+      await runUntil(4.5);
+      await recreateScheduler(shop.queue, ID, { limit: 1 });
+      await restart(shop);
+      expect(await runUntil(10)).toHaveLength(4 + LIMIT);
+    });
+
+    test.for([
+      ['lost jobs are restored', (shop) => shop.restore()],
+      ['the app restarts', restart],
+    ])(
+      'does its work five times with a handler that counts its runs, if it loses the repeat set and %s',
+      async ([, repair], { shop, runUntil }) => {
+        let payments = 0;
+        shop.onStart = ({ name }) => {
+          if (name === TEMPLATE.name && payments < LIMIT) payments += 1;
+        };
+        shop.records.countedByHandler.add(ID);
+        await add(shop);
+        await runUntil(2.5);
+        await shop.evict('repeat');
+        // The pending run is still in the delayed set.
+        await runUntil(3.5);
+        await repair(shop);
+        await restart(shop);
+        const runs = await runUntil(9);
+        expect({ runs: runs.length, payments }).toEqual({ runs: 3 + LIMIT, payments: LIMIT });
+      },
+    );
 
     test.for([
       ['the delayed set', ['delayed']],
@@ -90,7 +120,8 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
         await runUntil(hour);
         const changes = option === 'pattern' ? { pattern: `0 */${interval} * * *` } : { every: interval * HOUR };
         await recreate(shop, changes);
-        await restart(shop, changes);
+        shop.records.editSchedule(ID, changes);
+        await restart(shop);
       }
       expect(await runUntil(15)).toEqual([1, 2, 4, 6, 9]);
     });
@@ -104,6 +135,19 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
       await repair(shop);
       await restart(shop);
       expect(await runUntil(7)).toEqual(ON_TIME);
+    });
+  });
+
+  describe('a schedule whose interval is shortened while its next run is due at 06:00', () => {
+    test.for([
+      ['waits for that run if startDate is the saved next', 6, [6, 8]],
+      ['runs from an earlier startDate, and not at 06:00 too', 1, [1, 3, 5, 7]],
+      ['runs only once at 06:00 if the new interval lands on it', 2, [2, 4, 6, 8]],
+      ['runs once immediately if startDate has passed, and counts from then', -5, [0.5, 2.5, 4.5, 6.5]],
+    ])('%s', async ([, startHour, hours], { shop, runUntil }) => {
+      await shop.records.addScheduler(shop.queue, ID, { every: DAY, startDate: timeAt(6) }, TEMPLATE);
+      await recreateScheduler(shop.queue, ID, { every: 2 * HOUR, startDate: timeAt(startHour) });
+      expect(await runUntil(8)).toEqual(hours);
     });
   });
 
@@ -147,15 +191,16 @@ describe.each([
 ])('BullMQ $version', ({ bullmq }) => {
   describe.each([HOURLY, { every: HOUR }])('a job with a limit of five and repeat: %j', (schedule) => {
     deploymentTest.for([
-      ['nine times without count', {}, OVERRUN],
-      ['five times with count', { count: 4 }, ON_TIME],
-    ])('runs %s when it is added again', async ([, changes, hours], { app }) => {
+      ['nine times when it is added again with the same limit', [LIMIT], OVERRUN],
+      ['five times when it is added again with a lower limit', [1], ON_TIME],
+      ['five times if a restart adds the full limit while a run with the lower one is pending', [1, LIMIT], ON_TIME],
+    ])('runs %s', async ([, limits, hours], { app }) => {
       app.bullmq = bullmq;
       const server = await app.server();
       const queue = app.queue(direct(server));
       const runUntil = createClock({ queue, worker: app.worker(direct(server)) });
-      const add = (options) => queue.add(TEMPLATE.name, {}, { repeat: { ...schedule, limit: LIMIT, ...options } });
-      const { repeatJobKey: id } = await add();
+      const add = (limit) => queue.add(TEMPLATE.name, {}, { repeat: { ...schedule, limit } });
+      const { repeatJobKey: id } = await add(LIMIT);
       await runUntil(4.5);
 
       const [run] = await queue.getDelayed();
@@ -163,7 +208,7 @@ describe.each([
       // BullMQ 4 has no schedulers, and a leftover hash would block the add.
       await (bullmq === five ? queue.removeJobScheduler(id) : server.call('DEL', `bull:mail:${run.id}`));
       await queue.remove(run.id);
-      await add(changes);
+      for (const limit of limits) await add(limit);
       expect(await runUntil(11)).toEqual(hours);
     });
   });
