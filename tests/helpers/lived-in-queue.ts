@@ -1,6 +1,7 @@
 /** A queue on real Redis that looks as if it has been in production for a while, for testing advice. */
 import * as pinned from 'bullmq';
 import * as five from 'bullmq-5';
+import * as newest from 'bullmq-newest';
 import { Redis } from 'ioredis';
 import type { Status } from '#engine/redis/protocol/reply.ts';
 import { RealRedis } from './real-redis.ts';
@@ -10,6 +11,7 @@ export type BullMQ = typeof pinned;
 export const BULLMQ_VERSIONS: readonly { readonly version: string; readonly bullmq: BullMQ }[] = [
   { version: 'pinned', bullmq: pinned },
   { version: '5.81.6', bullmq: five as unknown as BullMQ },
+  { version: 'newest', bullmq: newest as unknown as BullMQ },
 ];
 
 const HOUR = 3_600_000;

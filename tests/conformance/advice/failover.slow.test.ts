@@ -27,7 +27,7 @@ async function addReminders(queue, count, data = {}) {
 /** Stops a server cleanly, and keeps its files. The command has no reply. */
 const shutDown = (server) => server.call('SHUTDOWN', 'SAVE').catch(() => {});
 
-describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
+describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
   /** Starts a pair of servers, and a producer and a worker that reach the primary through one endpoint. */
   async function deploy(app, ...settings) {
     app.bullmq = bullmq;
@@ -134,7 +134,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     for (const producer of [...stale, createProducer(client)]) {
       for (let attempt = 0; attempt < 3; attempt++) await expect(producer.add(flow)).rejects.toThrow('READONLY');
       const [{ status }] = await Promise.allSettled([producer.addBulk([flow])]);
-      expect(status).toBe(bullmq === BULLMQ_VERSIONS[0].bullmq ? 'fulfilled' : 'rejected');
+      expect(status).toBe(version === '5.81.6' ? 'rejected' : 'fulfilled');
     }
     expect(await countFlows()).toBe(2);
     for (const connection of [options, connect()]) await createProducer(connection).addBulk([flow]);

@@ -49,7 +49,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
 
   const schedulers = {
     upsertJobScheduler: () => app.queue.upsertJobScheduler('digest', EVERY_SECOND, { opts: { jobId: 'digest' } }),
-    ...(version !== 'pinned' && { add: () => app.queue.add('digest', {}, { repeat: EVERY_SECOND, jobId: 'digest' }) }),
+    ...(version === '5.81.6' && { add: () => app.queue.add('digest', {}, { repeat: EVERY_SECOND, jobId: 'digest' }) }),
   };
   test.each(Object.keys(schedulers))('runs scheduled with %s() overlap despite a jobId', async (method) => {
     await app.dropBacklog();

@@ -212,7 +212,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
     test('job.retry() changes one job, and loses its priority on BullMQ 5', async () => {
       const job = await queue.getJob('failed-1');
       expect(await app.changesFrom(() => job.retry('failed', { resetAttemptsMade: true }))).toEqual({
-        'mail:failed-1': version === 'pinned' ? 'failed → prioritized' : 'failed → wait',
+        'mail:failed-1': version === '5.81.6' ? 'failed → wait' : 'failed → prioritized',
       });
       expect((await queue.getJob('failed-1')).attemptsMade).toBe(0);
     });
@@ -416,14 +416,16 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
     expect(await app.changesFrom(operation)).toEqual(expected);
   });
 
-  test('a global rate limit takes its duration from a worker’s limiter', async () => {
+  test('a worker’s limiter overrides the duration of a global rate limit, except on the newest BullMQ', async () => {
     await queue.setGlobalRateLimit(120, 60_000);
     const windowWith = async (limiter) => {
       await queue.removeRateLimitKey();
       await app.startWorker(null, { limiter }).getNextJob('token');
       return redis.pttl('bull:mail:limiter');
     };
-    expect(await windowWith({ max: 2, duration: 1000 })).toBeLessThanOrEqual(1000);
+    const mismatched = await windowWith({ max: 2, duration: 1000 });
+    if (version === 'newest') expect(mismatched).toBeGreaterThan(30_000);
+    else expect(mismatched).toBeLessThanOrEqual(1000);
     expect(await windowWith({ max: 120, duration: 60_000 })).toBeGreaterThan(30_000);
     expect(await windowWith(undefined)).toBeGreaterThan(30_000);
   });

@@ -15,7 +15,7 @@ const TEMPLATE = { name: 'report', data: { account: 7 }, opts: { attempts: 2 } }
 const upsertIfChanged = loadRecipe('fix-upsert-if-changed');
 const setClock = (time: number) => vi.spyOn(Date, 'now').mockReturnValue(time);
 
-describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
+describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
   let app: LivedInQueue;
   beforeAll(async () => {
     app = await LivedInQueue.start(bullmq);
@@ -128,7 +128,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     });
 
     // BullMQ 5 doesn't leave duplicates in a paused queue.
-    if (bullmq !== BULLMQ_VERSIONS[0]!.bullmq) return;
+    if (version === '5.81.6') return;
 
     test.each([1, 3])(
       'runs once when the duplicates from %i restarts in a paused queue are removed',
@@ -166,7 +166,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
   });
 
   // BullMQ 6 has no `repeat` option.
-  const repeats = bullmq === BULLMQ_VERSIONS[0]!.bullmq ? [] : [{ pattern: '0 * * * *', tz: 'UTC' }, { every: HOUR }];
+  const repeats = version === '5.81.6' ? [{ pattern: '0 * * * *', tz: 'UTC' }, { every: HOUR }] : [];
   describe.each(repeats.flatMap((repeat) => [0, 1].map((runs) => [repeat, runs])))(
     'a job with repeat: %j that stopped after %i runs',
     (repeat, runs) => {
