@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { Redis } from 'ioredis';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { createRedis } from '../create-redis.ts';
 
@@ -14,6 +15,14 @@ describe.each(['bullmq-4', 'bullmq-5', 'bullmq'])('a worker of %s', (version) =>
     worker = new Worker('mail', handler, { connection: redis.connection }).on('error', () => {});
   }
 
+  /** Waits under real timers until the worker has checked for stalled jobs and is blocked, waiting for a job. */
+  async function untilWorkerIsIdle() {
+    const client = new Redis(redis.connection);
+    const isIdle = async () =>
+      (await client.exists('bull:mail:stalled-check')) && (await client.info('clients')).includes('blocked_clients:1');
+    await vi.waitUntil(isIdle, { timeout: 20_000, interval: 5 }).finally(() => client.disconnect());
+  }
+
   afterEach(async () => {
     vi.useRealTimers();
     await Promise.all([worker.close(true), queue.close()]);
@@ -24,7 +33,7 @@ describe.each(['bullmq-4', 'bullmq-5', 'bullmq'])('a worker of %s', (version) =>
     const times = [];
     await start(async () => void times.push(Date.now()));
     const job = await queue.add('reminder', {}, { delay: MINUTE });
-    await sleep(100);
+    await untilWorkerIsIdle();
     vi.useFakeTimers();
     await vi.advanceTimersByTimeAsync(2 * MINUTE);
     expect(times).toEqual([job.timestamp + MINUTE]);
@@ -32,7 +41,7 @@ describe.each(['bullmq-4', 'bullmq-5', 'bullmq'])('a worker of %s', (version) =>
 
   test('fails the test with the cause when it loses a lock because its timers are real', async () => {
     await start(() => new Promise((resolve) => setTimeout(resolve, MINUTE)));
-    await sleep(100);
+    await untilWorkerIsIdle();
     vi.useFakeTimers();
     await queue.add('export', {});
     await expect(vi.advanceTimersByTimeAsync(2 * MINUTE)).rejects.toThrow('was started under real timers');
