@@ -231,6 +231,17 @@ test('the clock’s caption about the sleeping worker fits with its longest chal
   expect(await figure.evaluate(findLayoutFaults)).toEqual([]);
 });
 
+test('the clock’s longest caption after a claim fits with a challenge on phones and laptops', async ({ page }) => {
+  const figure = await openFigure(page, 'clock', '/r4-01/?clock=1._new.drag-1706648460.claim.drag-1706648650.claim');
+  await expect(figure.locator('.card-status')).toContainText('The worker claimed invoice, digest and report.');
+  await expect(figure.locator('.card-prompt:visible')).toContainText('Start again, then drag the clock until');
+  // At 600 and 1200 px, the card is only just wide enough for its three-line status.
+  for (const width of [320, 360, 600, 1200]) {
+    await page.setViewportSize({ width, height: 664 });
+    await expect.poll(() => figure.evaluate(findLayoutFaults), { message: `at ${width} px` }).toEqual([]);
+  }
+});
+
 test('the count says “challenges” wherever that adds no line', async ({ page }) => {
   const figure = await openFigure(page, 'clock', '/r4/?clock=1.claim');
   const row = figure.locator('.card-challenges');

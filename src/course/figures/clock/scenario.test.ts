@@ -285,7 +285,7 @@ test('a drag in a link is replayed exactly, however near it is to a due time', (
 
 test('says how late a single claim was, and gives the next sleep in seconds, as the drawing does', () => {
   expect([60, 70].map((offset) => at(`1.drag-${second(offset)}.claim`).sentence)).toEqual([
-    'The worker claimed `welcome` on time. It can sleep for 90 s.',
-    'The worker claimed `welcome` 10 s late. It can sleep for 80 s.',
+    'The worker claimed `welcome` on time. Wake it again in 90 s.',
+    'The worker claimed `welcome` 10 s late. Wake it again in 80 s.',
   ]);
 });

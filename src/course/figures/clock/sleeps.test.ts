@@ -10,7 +10,7 @@ function sleepsAfter(link: string) {
 
 test.each([
   ['opens at the end of a fixed sleep', '', ['fixed sleep 180 s (lost)']],
-  ['offers the next sleep after a claim', '1.claim', ['fixed sleep 180 s (lost)', 'sleeps 45 s (due)']],
+  ['shows the ideal sleep after a claim', '1.claim', ['fixed sleep 180 s (lost)', 'ideal sleep 45 s (due)']],
   [
     'ends every later sleep of Play on a due time',
     '1.play',
