@@ -41,8 +41,8 @@ export async function recreateScheduler(
 }
 
 /**
- * Recreates a scheduler, unless it has finished. Any `limit` is lowered to the runs that are left, in Redis and then in
- * the code, unless the handler counts the runs.
+ * Recreates a scheduler that hasn't finished, and lowers any `limit` to the runs that are left, in Redis and then in the
+ * code. If the handler counts the runs, the limit is kept instead.
  */
 export async function recreateWithinLimit(
   records: Records,

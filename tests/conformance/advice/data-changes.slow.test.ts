@@ -23,10 +23,10 @@ import {
   cancelFlow,
   deleteDelayedJobs,
   recreateScheduler,
+  recreateWithinLimit,
   removeExpiredJobs,
   restoreLostJobs,
   retryIfReady,
-  recreateWithinLimit,
 } from '../../helpers/remedies.ts';
 import { ADVICE_TEXT, loadCode } from './advice-text.ts';
 import { migrateFromBull, migrateFromBullMQ } from './migration-steps.ts';

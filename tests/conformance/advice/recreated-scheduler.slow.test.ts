@@ -193,7 +193,7 @@ describe.each([
     deploymentTest.for([
       ['nine times when it is added again with the same limit', [LIMIT], OVERRUN],
       ['five times when it is added again with a lower limit', [1], ON_TIME],
-      ['five times if a restart adds the full limit while a run with the lower one is pending', [1, LIMIT], ON_TIME],
+      ['five times with a lower limit, even if a restart adds it again with the full one', [1, LIMIT], ON_TIME],
     ])('runs %s', async ([, limits, hours], { app }) => {
       app.bullmq = bullmq;
       const server = await app.server();
