@@ -242,7 +242,8 @@ const SCHEDULERS: readonly Advice[] = [
         'keep the limit and [count the runs in your handler](/field-notes/limit-begins-anew/) instead',
         'Leave out `immediately`…start from the saved `next` or a past run’s due time',
       ].join('…'),
-      'note limit-begins-anew': 'Record each run in your own database…do nothing once there have been enough',
+      'note limit-begins-anew':
+        'record each run’s `job.id` in your own database before it does the work, and skip new ids once it has recorded enough. A recorded id is a retry, so let it run',
     },
     schedule: { ...HOURLY, limit: 2 },
     async follow() {

@@ -91,13 +91,15 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
       },
     );
 
-    test('stalls if the handler only throws', async () => {
+    test('stalls if the handler only throws, and fails the second time', async () => {
       const job = await queue.add('film', {});
       const worker = startWorker(() => Promise.reject(new bullmq.DelayedError()), {
         lockDuration: 200,
         stalledInterval: 100,
       });
       expect((await once(worker, 'stalled'))[0]).toBe(job.id);
+      await vi.waitFor(async () => expect(await job.getState()).toBe('failed'), PATIENTLY);
+      expect((await queue.getJob(job.id)).failedReason).toBe('job stalled more than allowable limit');
     });
 
     test('can be taken from its new owner by a worker that lost the lock, but only without the token', async () => {

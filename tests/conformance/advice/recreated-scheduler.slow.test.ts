@@ -11,7 +11,7 @@ import { at, HOURLY } from './mixed-queue.ts';
 import { RecordedQueue } from './recorded-queue.ts';
 
 const ID = 'instalments';
-const TEMPLATE = { name: 'instalment', data: { loan: 7 }, opts: { removeOnComplete: true } };
+const TEMPLATE = { name: 'instalment', data: { loan: 7 }, opts: { attempts: 2, removeOnComplete: true } };
 const SCHEDULES = { pattern: HOURLY, every: { every: HOUR, startDate: at('01:00') } };
 const LIMIT = 5;
 const ON_TIME = [1, 2, 3, 4, 5];
@@ -21,8 +21,11 @@ const upsertIfChanged = loadRecipe('fix-upsert-if-changed');
 const timeAt = (hour: number) => at('00:00') + hour * HOUR;
 const currentHour = () => (Date.now() - at('00:00')) / HOUR;
 
-/** Returns a function that advances the clock to an hour of the day, and lists the hours of the instalments so far. */
-function createClock({ queue, worker }) {
+/**
+ * Returns a function that advances the clock to an hour of the day, and lists the hours of the instalments so far.
+ * @param countSlowRuns how many active jobs the clock should not wait for
+ */
+function createClock({ queue, worker }, countSlowRuns = () => 0) {
   const hours = [];
   // A `completed` event could arrive after the queue looks idle and the clock has moved on.
   worker.on('active', ({ name }) => name === TEMPLATE.name && hours.push(currentHour()));
@@ -32,9 +35,19 @@ function createClock({ queue, worker }) {
       // The worker sleeps in real time, so an ordinary job has to wake it.
       const { id } = await queue.add('wake-up', {});
       await until(async () => (await queue.getJobState(id)) === 'completed');
-      await until(async () => (await queue.getJobCountByTypes('waiting', 'active')) === 0);
+      await until(async () => (await queue.getJobCountByTypes('waiting', 'active')) === countSlowRuns());
     }
     return hours;
+  };
+}
+
+/** The handler in `limit-begins-anew.mdx`, which records each run's id before it does the work. */
+function countRuns(work) {
+  const recorded = new Set();
+  return async (job) => {
+    if (!recorded.has(job.id) && recorded.size >= LIMIT) return;
+    recorded.add(job.id);
+    await work(job);
   };
 }
 
@@ -74,16 +87,19 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
       expect(await runUntil(10)).toHaveLength(4 + LIMIT);
     });
 
-    test.for([
+    describe.each([
       ['lost jobs are restored', (shop) => shop.restore()],
       ['the app restarts', restart],
-    ])(
-      'does its work five times with a handler that counts its runs, if it loses the repeat set and %s',
-      async ([, repair], { shop, runUntil }) => {
-        let payments = 0;
-        shop.onStart = ({ name }) => {
-          if (name === TEMPLATE.name && payments < LIMIT) payments += 1;
-        };
+    ])('with a handler that counts its runs, if it loses the repeat set and %s', (_, repair) => {
+      /** Runs the schedule until three runs past its limit, and expects only the first five to have done their work. */
+      async function expectFivePayments(shop, runUntil, beforePaying, afterLastRun = () => {}) {
+        const started = new Set();
+        const paid = [];
+        const handler = countRuns(async (job) => {
+          await beforePaying([...started].indexOf(job.id) + 1, job);
+          paid.push(job.id);
+        });
+        shop.onStart = (job) => job.name === TEMPLATE.name && started.add(job.id) && handler(job);
         shop.records.countedByHandler.add(ID);
         await add(shop);
         await runUntil(2.5);
@@ -92,10 +108,39 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
         await runUntil(3.5);
         await repair(shop);
         await restart(shop);
-        const runs = await runUntil(9);
-        expect({ runs: runs.length, payments }).toEqual({ runs: 3 + LIMIT, payments: LIMIT });
-      },
-    );
+        await runUntil(9);
+        afterLastRun();
+        await shop.untilIdle();
+        expect(started.size).toBe(3 + LIMIT);
+        expect(paid).toEqual([...started].slice(0, LIMIT));
+      }
+
+      test.for([
+        ['first', 1],
+        ['last', LIMIT],
+      ])('does its work five times when the %s run is retried', async ([, failingRun], { shop, runUntil }) => {
+        const attempts = [];
+        await expectFivePayments(shop, runUntil, (run, { attemptsMade }) => {
+          if (run !== failingRun) return;
+          attempts.push(attemptsMade);
+          if (attemptsMade === 0) throw new Error('declined');
+        });
+        expect(attempts).toEqual([0, 1]);
+      });
+
+      test('does its work five times when later runs overlap the last one', async ({ shop }) => {
+        const { promise, resolve } = Promise.withResolvers();
+        let slowRuns = 0;
+        shop.worker.concurrency = 2;
+        const runUntil = createClock(shop, () => slowRuns);
+        async function holdLastRun(run) {
+          if (run !== LIMIT) return;
+          slowRuns += 1;
+          await promise;
+        }
+        await expectFivePayments(shop, runUntil, holdLastRun, resolve);
+      });
+    });
 
     test.for([
       ['the delayed set', ['delayed']],
@@ -132,7 +177,10 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     ])('stays finished if %s after its last run, and the app restarts', async ([, repair], { shop, runUntil }) => {
       await add(shop);
       await runUntil(5.5);
+      const finished = await shop.queue.getJobScheduler(ID);
       await repair(shop);
+      // Without this entry, any server that still has the full limit would start the schedule again.
+      expect(await shop.queue.getJobScheduler(ID)).toEqual({ ...finished, iterationCount: LIMIT });
       await restart(shop);
       expect(await runUntil(7)).toEqual(ON_TIME);
     });
