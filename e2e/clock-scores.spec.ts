@@ -79,7 +79,7 @@ test.describe('with a fake clock', () => {
 
   test('the next head’s score waits until the claimed jobs have landed', async ({ page }) => {
     const figure = await openPausedFigure(page, 'clock', '/r4/');
-    await press('Claim due jobs')(figure);
+    await press('Wake worker')(figure);
     const isFalling = async () => (await figure.locator('[data-moving]').count()) > 0;
     await expect.poll(() => page.clock.runFor(100).then(isFalling), { intervals: [0] }).toBe(true);
     await expect(calloutOf(figure)).toHaveCount(0);

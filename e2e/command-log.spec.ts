@@ -33,7 +33,7 @@ test('a later step does not scroll back to the open log', async ({ page }) => {
   await expect(log).toBeInViewport({ ratio: 0.99 });
   await page.evaluate(() => scrollBy(0, -100));
   const scrolled = await page.evaluate(() => scrollY);
-  await press('Claim due jobs')(figure);
+  await press('Wake worker')(figure);
   await expect(log).toContainText('ZREM');
   expect(await page.evaluate(() => scrollY)).toBe(scrolled);
 });

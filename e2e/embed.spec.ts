@@ -16,7 +16,7 @@ test.describe('on another site', () => {
     );
     await page.goto(article.address).finally(article.close);
     const figure = page.frameLocator('iframe').locator('figure');
-    await figure.getByRole('button', { name: 'Claim due jobs' }).click();
+    await figure.getByRole('button', { name: 'Wake worker' }).click();
     await expect(figure).toHaveAttribute('data-step', '1');
   });
 

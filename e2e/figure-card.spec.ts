@@ -200,6 +200,47 @@ test('keeps the challenge up when the reader brings the fault back for it', asyn
   await expect(figure.locator('[data-goal="lucky"]')).toBeVisible();
 });
 
+test('the clock’s prompts lead from its opening to its second challenge, and each is announced once', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const figure = await openFigure(page, 'clock', '/r4/');
+  const prompt = figure.locator('.card-prompt:visible');
+  const announced = figure.getByRole('status');
+  const setClock = (second: number) => () =>
+    figure.getByRole('slider', { name: 'now', exact: true }).fill(String(1_706_648_400 + second));
+  const dragToNext = 'Drag the clock to the next due time, and wake the worker.';
+  const dragBack = 'Drag the clock back, and wake the worker on time for welcome.';
+
+  let previous = 'Drag the clock forward.';
+  await expect(prompt).toHaveText(previous);
+  for (const [gesture, caption, next] of [
+    [setClock(205), 'It is 21:03:25, and 2 jobs are due.', 'Now wake the worker.'],
+    [press('Wake worker'), 'The worker claimed welcome and invoice. The next job is in 35 s.', dragToNext],
+    [setClock(230), 'It is 21:03:50, and no jobs are due.', dragToNext],
+    [setClock(240), 'It is 21:04:00, and 2 jobs are due.', 'Now wake the worker.'],
+    [press('Wake worker'), 'The worker claimed digest and report on time.', 'Now press Play'],
+    [press('Play'), 'the worker claimed 4 jobs exactly on time.', 'Start again, then drag the clock back'],
+    [press('Start again'), 'Back at the start.', dragBack],
+    [setClock(60), 'It is 21:01:00, and 1 job is due.', dragBack],
+  ] as const) {
+    await gesture(figure);
+    await expect(prompt).toContainText(next, { useInnerText: true });
+    await expect(announced).toContainText(caption);
+    await (next === previous ? expect(announced).not : expect(announced)).toContainText(next);
+    previous = next;
+  }
+  await press('Wake worker')(figure);
+  await expect(figure.locator('[data-reached]')).toBeVisible();
+  await press('Next challenge')(figure);
+  await expect(prompt).toContainText('Drag the clock to when invoice is due, and wake the worker.', {
+    useInnerText: true,
+  });
+  await setClock(150)();
+  await press('Wake worker')(figure);
+  await expect(figure.locator('[data-reached]')).toHaveCount(2);
+});
+
 test('shows one prompt at a time and remembers completed challenges', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const figure = await openFigure(page, 'clock', '/r4/');
@@ -207,12 +248,12 @@ test('shows one prompt at a time and remembers completed challenges', async ({ p
   const now = figure.getByRole('slider', { name: 'now', exact: true });
   await expect(prompt).toContainText(/drag/i);
   await press('Play')(figure);
-  await expect(prompt).toHaveText(/^Challenge:\s+Start again, then drag the clock back .* on time\.\s+0 of 2/, {
+  await expect(prompt).toHaveText(/^Challenge:\s+Start again, then drag the clock back, .* for welcome\.\s+0 of 2/, {
     useInnerText: true,
   });
   await press('Start again')(figure);
   await now.fill('1706648460');
-  await press('Claim due jobs')(figure);
+  await press('Wake worker')(figure);
   await expect(figure.locator('[aria-live="polite"]')).toContainText('Challenge complete: Drag the clock back');
   await expect(figure.locator('[data-reached]')).toBeVisible();
   await press('Next challenge')(figure);
@@ -231,19 +272,26 @@ test('the clock’s caption about the sleeping worker fits with its longest chal
   expect(await figure.evaluate(findLayoutFaults)).toEqual([]);
 });
 
-test('the clock’s longest caption after a claim fits with a challenge on phones and laptops', async ({ page }) => {
-  const figure = await openFigure(page, 'clock', '/r4-01/?clock=1._new.drag-1706648460.claim.drag-1706648650.claim');
-  await expect(figure.locator('.card-status')).toContainText('The worker claimed invoice, digest and report.');
-  await expect(figure.locator('.card-prompt:visible')).toContainText('Start again, then drag the clock until');
-  // At 600 and 1200 px, the card is only just wide enough for its three-line status.
-  for (const width of [320, 360, 600, 1200]) {
-    await page.setViewportSize({ width, height: 664 });
-    await expect.poll(() => figure.evaluate(findLayoutFaults), { message: `at ${width} px` }).toEqual([]);
-  }
-});
+for (const [actions, caption] of [
+  ['drag-1706648460.claim.drag-1706648650.claim', 'The worker claimed invoice, digest and report.'],
+  ['move-invoice-1706648460.claim', 'The worker claimed invoice and welcome 135 s late.'],
+  ['move-invoice-1706648640.claim.drag-1706648745.claim', 'The worker claimed digest, invoice and report.'],
+  ['claim.play', 'By sleeping until each due time'],
+]) {
+  test(`the clock’s caption “${caption}” fits with its longest challenge`, async ({ page }) => {
+    const figure = await openFigure(page, 'clock', `/r4-01/?clock=1._new.${actions}`);
+    await expect(figure.locator('.card-status')).toContainText(caption);
+    await expect(figure.locator('.card-prompt:visible')).toContainText('Start again, then drag the clock until');
+    // At each of these widths, the status line has only just lost a line, or is at its narrowest.
+    for (const width of [320, 360, 582, 640, 1200, 1220]) {
+      await page.setViewportSize({ width, height: 664 });
+      await expect.poll(() => figure.evaluate(findLayoutFaults), { message: `at ${width} px` }).toEqual([]);
+    }
+  });
+}
 
 test('the count says “challenges” wherever that adds no line', async ({ page }) => {
-  const figure = await openFigure(page, 'clock', '/r4/?clock=1.claim');
+  const figure = await openFigure(page, 'clock', '/r4/?clock=1.play');
   const row = figure.locator('.card-challenges');
   await expect(row.locator('small')).toHaveText('0 of 2 challenges', { useInnerText: true });
 
@@ -369,7 +417,7 @@ test('the focus moves to the primary action when a pressed card leaves', async (
 test('menus and the command log work by keyboard', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const figure = await openFigure(page, 'clock', '/r4/');
-  await figure.getByRole('button', { name: /^Claim/ }).press('Enter');
+  await figure.getByRole('button', { name: 'Wake worker' }).press('Enter');
   await figure.getByRole('button', { name: 'All commands' }).press('Enter');
   await expect(figure.getByRole('group', { name: 'Command log' })).toContainText(
     /WITHSCORES.*ZREM delayed_queue welcome/s,

@@ -43,7 +43,7 @@ for (const [how, fail] of Object.entries(FAILURES)) {
     await tryAgain(figure);
     await wake(figure);
     await expect(line(figure)).toHaveCount(0);
-    await figure.getByRole('button', { name: 'Claim due jobs' }).click();
+    await figure.getByRole('button', { name: 'Wake worker' }).click();
     await expect(stepOf(figure)).toHaveText('Step 1 of 1');
   });
 }
@@ -62,7 +62,7 @@ test('offline, a figure that is there lives on, and another comes with the netwo
   await expect(line(second)).toBeVisible();
   await tryAgain(second);
   await expect(line(second)).toBeVisible();
-  await first.getByRole('button', { name: 'Claim due jobs' }).click();
+  await first.getByRole('button', { name: 'Wake worker' }).click();
   await expect(stepOf(first)).toHaveText('Step 1 of 1');
 
   await context.setOffline(false);

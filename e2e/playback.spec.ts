@@ -34,7 +34,7 @@ test('a race plays from its start, and reveals its outcome only at the end', { t
 });
 
 test('Replay’s icon differs from those of Play and Reset', async ({ page }) => {
-  const figure = await openFigure(page, 'clock', '/r4/?clock=1.claim');
+  const figure = await openFigure(page, 'clock', '/r4/?clock=1.play');
   const icons = ['Replay', 'Play', 'Reset'].map((name) => button(figure, name).locator('path').getAttribute('d'));
   expect(new Set(await Promise.all(icons)).size).toBe(3);
 });
@@ -106,6 +106,23 @@ test('a reader can pause the clock, move a job, and go on or go back', async ({ 
   await button(figure, 'Back').dblclick();
   await expect(button(figure, 'Resume')).toBeVisible();
   expect(await waiting()).toEqual(['digest', 'report', 'survey', 'backup']);
+});
+
+test('the clock shows its player for Play, but not for a claim', async ({ page }) => {
+  const figure = await openFigure(page, 'clock', '/r4/');
+  await button(figure, 'Play').click();
+  await expect(moment(figure)).toBeVisible();
+  await button(figure, 'Wake worker').click();
+  await expect(moment(figure)).toBeHidden();
+  await expect(announced(figure)).toContainText('The worker');
+  await expect(moment(figure)).toBeHidden();
+});
+
+test('a link that is paused during a claim resumes, and its button keeps the focus', async ({ page }) => {
+  const figure = await openFigure(page, 'clock', '/r4/?clock=1.claim._pause-1');
+  await button(figure, 'Resume').press('Enter');
+  await expect(sentence(figure)).toContainText('The worker claimed welcome and invoice.');
+  await expect(button(figure, 'Replay')).toBeFocused();
 });
 
 test('Add urgent joins a busy day where it has got to', async ({ page }) => {

@@ -128,7 +128,7 @@ for (const [id, path, buttons] of [
   ['zpopmin-head', '/r4-03/zpopmin/', ['Take next', 'Add to wait', 'Back', 'Take next', 'Add to wait']],
   ['promote-one', '/r4-01/promote-one-by-name/', ['Promote alert', 'Back', 'Promote all', 'Back', 'Promote alert']],
   ['two-readings', '/r4/', ['Use priority', 'Take next', 'Use time', 'Take next', 'Back', 'Back']],
-  ['clock', '/r4/', ['Claim due jobs', 'Back', 'Forward', 'Back', 'Forward']],
+  ['clock', '/r4/', ['Wake worker', 'Back', 'Forward', 'Back', 'Forward']],
   ['pack-bits', '/r4-03/', ['Arrive 1500 jobs later', 'Arrive 1500 jobs later', 'Back']],
 ] as const) {
   test(`${id} ends in the right picture after presses that interrupt each other`, async ({ page }) => {

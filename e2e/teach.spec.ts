@@ -14,7 +14,7 @@ test('the plan fills an hour without gaps', async ({ page }) => {
 });
 
 for (const [title, presses, result] of [
-  ['Delayed jobs and the clock', ['Claim due jobs', /^Play/, 'Options'], /4 jobs exactly on time/],
+  ['Delayed jobs and the clock', ['Wake worker', /^Play/, 'Options'], /4 jobs exactly on time/],
   ['Five minutes, 55 jobs', ['Random arrivals'], /a line of up to 6 jobs/],
   ['Jobs with the same priority', [/counter/i], /arrival|added/i],
   ['A crash during a payment', ['Crash worker A', 'Options', 'Idempotency key'], /ignores worker B’s/],

@@ -112,7 +112,7 @@ for (const [name, start] of Object.entries(START)) {
       await engine.drag(from, { x: from.x + 120, y: from.y });
       await eventually(now).toBeGreaterThan(before);
       const claimed = await engine.inPage(textOf, '#clock [data-wire]');
-      await pressByKeyboard('Claim due jobs');
+      await pressByKeyboard('Wake worker');
       await eventually(textOf, '#clock [data-wire]').not.toBe(claimed);
       await eventually(textOf, '#clock').toMatch(/The worker claimed/);
       expect(await engine.inPage(faults)).toEqual([]);

@@ -283,9 +283,12 @@ test('a drag in a link is replayed exactly, however near it is to a due time', (
   expect(at(`1.drag-${second(61)}`).state.now).toBe(second(61));
 });
 
-test('says how late a single claim was, and gives the next sleep in seconds, as the drawing does', () => {
-  expect([60, 70].map((offset) => at(`1.drag-${second(offset)}.claim`).sentence)).toEqual([
-    'The worker claimed `welcome` on time. Wake it again in 90 s.',
-    'The worker claimed `welcome` 10 s late. Wake it again in 80 s.',
+test('says how late one job or a tied pair was, and when the next job is due', () => {
+  const links = [`drag-${second(60)}`, `drag-${second(70)}`, `drag-${second(210)}`, `claim.drag-${second(240)}`];
+  expect(links.map((link) => at(`1.${link}.claim`).sentence)).toEqual([
+    'The worker claimed `welcome` on time. The next job is in 90 s.',
+    'The worker claimed `welcome` 10 s late. The next job is in 80 s.',
+    'The worker claimed `welcome` and `invoice`. The next job is in 30 s.',
+    'The worker claimed `digest` and `report` on time. The next job is in 150 s.',
   ]);
 });

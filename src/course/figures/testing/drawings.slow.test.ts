@@ -3,7 +3,7 @@ import { motionValue } from 'framer-motion';
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import { Replay } from '#engine/replay/index.ts';
+import { chooseGoals, Replay } from '#engine/replay/index.ts';
 import { anyInterruptedAction } from '#engine/replay/testing/any-action.ts';
 import { FigureStage } from '#ui/figure/FigureStage.tsx';
 import { FIGURE_NAMES, loadFigure } from '../shared/catalogue/every-figure.ts';
@@ -28,7 +28,7 @@ async function renderAfter({ scenario, definition }, actions) {
     const { frame, moments, problem } = replay.view();
     expect(problem).toBe('');
     // The way to a lesson's fix must not need a hidden control.
-    expect(`${definition.prompt} ${definition.followUp?.(frame)}`).not.toContain('Options');
+    expect(`${definition.prompt} ${definition.followUp?.(frame, chooseGoals(scenario))}`).not.toContain('Options');
     const parts = { frame, act: replay.act, isMidway: false, isBusy: false };
     const sample = moments.filter((_, index) => index % Math.ceil(moments.length / MAX_MOMENTS) === 0);
     const stages = [...sample, frame].map((each) =>

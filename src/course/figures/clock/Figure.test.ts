@@ -1,0 +1,73 @@
+import { chooseGoals, Replay } from '#engine/replay/index.ts';
+import { anyInterruptedAction } from '#engine/replay/testing/any-action.ts';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { SEED } from '#tests/helpers/seed.ts';
+import { FIRST_SECOND, untilNextWake } from './delayed-set.ts';
+import Figure from './Figure.tsx';
+import { clock } from './scenario.ts';
+
+const RESTART = 'Restart the worker, so that it asks for the due jobs.';
+const WAKE = 'Now wake the worker.';
+const DRAG = 'Drag the clock to the next due time, and wake the worker.';
+const PLAY = 'Now press Play to let the worker time its own sleeps.';
+const WAKING_GOALS = chooseGoals(clock);
+const CRASH_GOALS = chooseGoals(clock, 'restart-four overtake');
+
+const drag = (offset) => `drag-${FIRST_SECOND + offset}`;
+
+/** Does what each prompt says until the challenges take over, and lists the prompts. */
+function obeyPrompts(replay, goals) {
+  const prompts = [];
+  while (prompts.length < 10) {
+    const { frame } = replay.view();
+    const prompt = Figure.definition.followUp(frame, goals);
+    if (!prompt) break;
+    prompts.push(prompt);
+    if (prompt === DRAG) replay.act('drag', frame.state.now + untilNextWake(frame.state) / 1000);
+    replay.act(prompt === PLAY ? 'play' : 'claim');
+  }
+  return prompts;
+}
+
+test.each([
+  ['dragged the clock forward', drag(210), [WAKE, DRAG, PLAY]],
+  ['dragged the clock past two overdue jobs to a due time', drag(240), [WAKE, DRAG, PLAY]],
+  ['woke the worker first', 'claim', [DRAG, PLAY]],
+  ['woke the worker too early', `claim.${drag(235)}.claim`, [DRAG, PLAY]],
+  ['crashed the worker', 'worker-crashed', [RESTART, DRAG, PLAY]],
+  ['dragged the clock to the end', drag(600), [WAKE]],
+  ['dragged the clock back to the start', drag(0), [DRAG]],
+  ['pressed Play first', 'play', []],
+  ['chose 10,000 jobs', 'jobs-crowd', []],
+])('guides a reader who %s to the challenges', (_, actions, prompts) => {
+  expect(obeyPrompts(new Replay(clock, `1.${actions}`), WAKING_GOALS)).toEqual(prompts);
+});
+
+test.each([0, 30, 195, 600])('goes straight from a restart at %i s to the challenges about a crash', (offset) => {
+  expect(obeyPrompts(new Replay(clock, `1.worker-crashed.${drag(offset)}`), CRASH_GOALS)).toEqual([RESTART]);
+});
+
+test.each([
+  [`${drag(60)}.claim`, WAKING_GOALS],
+  [`${drag(150)}.claim`, WAKING_GOALS],
+  [`${drag(60)}.claim.worker-crashed`, WAKING_GOALS],
+  [`worker-crashed.move-backup-${FIRST_SECOND + 30}.worker-asleep`, CRASH_GOALS],
+])('has no prompt after %s, which completes a challenge', (actions, goals) => {
+  const { frame } = new Replay(clock, `1.${actions}`).view();
+  expect(goals.some(({ isReached }) => isReached(frame))).toBe(true);
+  expect(Figure.definition.followUp(frame, goals)).toBe(false);
+});
+
+test('reaches the challenges without repeating a prompt, after any earlier actions', async () => {
+  // 10,000 jobs are slow to add, and the table above covers them.
+  const anyAction = anyInterruptedAction(clock).filter(({ name }) => name !== 'jobs');
+  const property = fc.asyncProperty(fc.array(anyAction, { minLength: 1, maxLength: 8 }), async (actions) => {
+    const replay = new Replay(clock);
+    // A paused action has no prompt, so the last one plays to its end.
+    await replay.do(actions.with(-1, { ...actions.at(-1), pause: undefined }));
+    const prompts = obeyPrompts(replay, WAKING_GOALS);
+    expect(prompts).toEqual([...new Set(prompts)]);
+  });
+  await fc.assert(property, { seed: SEED, numRuns: 300 });
+});
