@@ -65,7 +65,7 @@ test('reaches the challenges without repeating a prompt, after any earlier actio
   const property = fc.asyncProperty(fc.array(anyAction, { minLength: 1, maxLength: 8 }), async (actions) => {
     const replay = new Replay(clock);
     // A paused action has no prompt, so the last one plays to its end.
-    await replay.do(actions.with(-1, { ...actions.at(-1), pause: undefined }));
+    await replay.do([...actions.slice(0, -1), { ...actions.at(-1), pause: undefined }]);
     const prompts = obeyPrompts(replay, WAKING_GOALS);
     expect(prompts).toEqual([...new Set(prompts)]);
   });
