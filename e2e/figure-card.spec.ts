@@ -282,8 +282,8 @@ for (const [actions, caption] of [
     const figure = await openFigure(page, 'clock', `/r4-01/?clock=1._new.${actions}`);
     await expect(figure.locator('.card-status')).toContainText(caption);
     await expect(figure.locator('.card-prompt:visible')).toContainText('Start again, then drag the clock until');
-    // The status line has the least room at these widths, which are just above its breakpoints.
-    for (const width of [320, 360, 582, 640, 1200, 1220]) {
+    // The status line has the least room on small phones, and just above each of its breakpoints.
+    for (const width of [320, 360, 582, 600, 640, 1200, 1220]) {
       await page.setViewportSize({ width, height: 664 });
       await expect.poll(() => figure.evaluate(findLayoutFaults), { message: `at ${width} px` }).toEqual([]);
     }

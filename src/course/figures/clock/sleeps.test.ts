@@ -25,3 +25,9 @@ test.each([
   ['shows no sleep before the worker’s first check', '1.drag-1706648400', []],
   ['does not call a crash a sleep', '1.worker-crashed.play.claim', ['down 585 s (lost)']],
 ])('%s', (_, link, expected) => expect(sleepsAfter(link)).toEqual(expected));
+
+test('a second sleep of three minutes makes digest and report as late as welcome was', () => {
+  const link = '1.claim.now-1706648775.claim';
+  expect(sleepsAfter(link).slice(0, 2)).toEqual(['slept 180 s (lost)', 'slept 180 s (lost)']);
+  expect(new Replay(clock, link).view().frame.state.lateness).toEqual([135_000, 135_000, 45_000, 135_000]);
+});
