@@ -40,7 +40,7 @@ test.each([
   ['dragged the clock back to the start', drag(0), [DRAG]],
   ['pressed Play first', 'play', []],
   ['chose 10,000 jobs', 'jobs-crowd', []],
-])('guides a reader who %s to the challenges', (_, actions, prompts) => {
+])('leads to the challenges after the reader %s', (_, actions, prompts) => {
   expect(obeyPrompts(new Replay(clock, `1.${actions}`), WAKING_GOALS)).toEqual(prompts);
 });
 
@@ -61,8 +61,8 @@ test.each([
 
 test('reaches the challenges without repeating a prompt, after any earlier actions', async () => {
   // 10,000 jobs are slow to add, and the table above covers them.
-  const anyAction = anyInterruptedAction(clock).filter(({ name }) => name !== 'jobs');
-  const property = fc.asyncProperty(fc.array(anyAction, { minLength: 1, maxLength: 8 }), async (actions) => {
+  const anyButJobs = anyInterruptedAction(clock).filter(({ name }) => name !== 'jobs');
+  const property = fc.asyncProperty(fc.array(anyButJobs, { minLength: 1, maxLength: 8 }), async (actions) => {
     const replay = new Replay(clock);
     // A paused action has no prompt, so the last one plays to its end.
     await replay.do([...actions.slice(0, -1), { ...actions.at(-1), pause: undefined }]);
