@@ -36,8 +36,6 @@ export class Records {
   readonly flows: FlowRecord[] = [];
   /** The arguments with which the application's code declares each scheduler, by id. */
   readonly schedulers = new Map<string, SchedulerSettings>();
-  /** The ids of the schedulers whose handler skips new runs once it has recorded enough. */
-  readonly countedByHandler = new Set<string>();
   /** The options that the application's code uses with each deduplication id, even if no such job was recorded. */
   readonly deduplications = new Map<string, JobsOptions>();
   /** The names of the jobs whose work was done, once for each run. */

@@ -42,7 +42,7 @@ export async function recreateScheduler(
 
 /**
  * Recreates a scheduler that hasn't finished, and lowers any `limit` to the runs that are left, in Redis and then in the
- * code. If the handler counts the runs, the limit is kept instead.
+ * code.
  */
 export async function recreateWithinLimit(
   records: Records,
@@ -51,7 +51,7 @@ export async function recreateWithinLimit(
 ): Promise<void> {
   const limit = records.countRunsLeft(id);
   if (limit <= 0) return;
-  const changes = limit === Infinity || records.countedByHandler.has(id) ? {} : { limit };
+  const changes = limit === Infinity ? {} : { limit };
   await recreate(changes);
   records.editSchedule(id, changes);
 }

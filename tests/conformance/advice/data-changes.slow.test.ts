@@ -239,11 +239,11 @@ const SCHEDULERS: readonly Advice[] = [
       'note zrem-kills-schedule': [
         'count the runs that have started, from your own records, and leave it alone if it has finished',
         'Lower it to the runs that are left, and then do the same in your code',
-        'keep the limit and [count the runs in your handler](/field-notes/limit-begins-anew/) instead',
+        'At startup, your code must also [skip the upsert if nothing has changed]',
         'Leave out `immediately`…start from the saved `next` or a past run’s due time',
       ].join('…'),
       'note limit-begins-anew':
-        'record each run’s `job.id` in your own database before it does the work, and skip new ids once it has recorded enough. A recorded id is a retry, so let it run',
+        'If a restart has already reset the count, [recreate the scheduler]…with the runs that are left, or [remove it]…if there are none',
     },
     schedule: { ...HOURLY, limit: 2 },
     async follow() {

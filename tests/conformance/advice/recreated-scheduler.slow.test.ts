@@ -3,10 +3,11 @@ import * as four from 'bullmq-4';
 import * as five from 'bullmq-5';
 import { afterEach, beforeEach, describe, expect, vi } from 'vitest';
 import { DAY, HOUR } from '#lib/time.ts';
-import { direct, test as deploymentTest, until } from '../../helpers/deployment.ts';
+import { direct, test as deploymentTest } from '../../helpers/deployment.ts';
 import { BULLMQ_VERSIONS } from '../../helpers/lived-in-queue.ts';
 import { loadRecipe } from '../../helpers/recipe.ts';
 import { recreateScheduler, recreateWithinLimit } from '../../helpers/remedies.ts';
+import { advanceToHour, currentHour, timeAt } from './fake-hours.ts';
 import { at, HOURLY } from './mixed-queue.ts';
 import { RecordedQueue } from './recorded-queue.ts';
 
@@ -18,37 +19,13 @@ const ON_TIME = [1, 2, 3, 4, 5];
 const OVERRUN = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
 const upsertIfChanged = loadRecipe('fix-upsert-if-changed');
-const timeAt = (hour: number) => at('00:00') + hour * HOUR;
-const currentHour = () => (Date.now() - at('00:00')) / HOUR;
 
-/**
- * Returns a function that advances the clock to an hour of the day, and lists the hours of the instalments so far.
- * @param countSlowRuns how many active jobs the clock should not wait for
- */
-function createClock({ queue, worker }, countSlowRuns = () => 0) {
+/** Returns a function that advances the clock to an hour of the day, and lists the hours of the instalments so far. */
+function createClock({ queue, worker }) {
   const hours = [];
   // A `completed` event could arrive after the queue looks idle and the clock has moved on.
   worker.on('active', ({ name }) => name === TEMPLATE.name && hours.push(currentHour()));
-  return async (end: number) => {
-    for (let hour = currentHour(); hour <= end; hour += 0.5) {
-      vi.setSystemTime(timeAt(hour));
-      // The worker sleeps in real time, so an ordinary job has to wake it.
-      const { id } = await queue.add('wake-up', {});
-      await until(async () => (await queue.getJobState(id)) === 'completed');
-      await until(async () => (await queue.getJobCountByTypes('waiting', 'active')) === countSlowRuns());
-    }
-    return hours;
-  };
-}
-
-/** The handler in `limit-begins-anew.mdx`, which records each run's id before it does the work. */
-function countRuns(work) {
-  const recorded = new Set();
-  return async (job) => {
-    if (!recorded.has(job.id) && recorded.size >= LIMIT) return;
-    recorded.add(job.id);
-    await work(job);
-  };
+  return (end: number) => advanceToHour(queue, end).then(() => hours);
 }
 
 beforeEach(() => void vi.setSystemTime(timeAt(0.5)));
@@ -64,6 +41,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
   describe.each(Object.entries(SCHEDULES))('a schedule with %s and a limit of five', (option, schedule) => {
     const add = ({ records, queue }) => records.addScheduler(queue, ID, { ...schedule, limit: LIMIT }, TEMPLATE);
     const restart = ({ records, queue }) => upsertIfChanged(queue, ...records.schedulers.get(ID));
+    const restartAndUpsert = ({ records, queue }) => queue.upsertJobScheduler(...records.schedulers.get(ID));
     const recreate = ({ records, queue }, changes = {}) =>
       recreateWithinLimit(records, ID, (lowered) => recreateScheduler(queue, ID, { ...changes, ...lowered }));
 
@@ -87,58 +65,57 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
       expect(await runUntil(10)).toHaveLength(4 + LIMIT);
     });
 
-    describe.each([
-      ['lost jobs are restored', (shop) => shop.restore()],
-      ['the app restarts', restart],
-    ])('with a handler that counts its runs, if it loses the repeat set and %s', (_, repair) => {
-      /** Runs the schedule until three runs past its limit, and expects only the first five to have done their work. */
-      async function expectFivePayments(shop, runUntil, beforePaying, afterLastRun = () => {}) {
-        const started = new Set();
-        const paid = [];
-        const handler = countRuns(async (job) => {
-          await beforePaying([...started].indexOf(job.id) + 1, job);
-          paid.push(job.id);
-        });
-        shop.onStart = (job) => job.name === TEMPLATE.name && started.add(job.id) && handler(job);
-        shop.records.countedByHandler.add(ID);
+    test('overruns a lowered limit if a restart upserts it although nothing has changed', async ({
+      shop,
+      runUntil,
+    }) => {
+      await add(shop);
+      await runUntil(2.5);
+      await recreate(shop);
+      await runUntil(4.5);
+      await restartAndUpsert(shop);
+      expect(await runUntil(10)).toHaveLength(4 + 3);
+    });
+
+    test('starts counting again if the app restarts after Redis has lost it', async ({ shop, runUntil }) => {
+      await add(shop);
+      await runUntil(2.5);
+      await shop.evict('repeat', 'delayed', `repeat:${ID}`, `repeat:${ID}:${timeAt(3)}`);
+      await restart(shop);
+      expect(await runUntil(10)).toHaveLength(2 + LIMIT);
+    });
+
+    test('counts a run that fails every attempt towards its limit', async ({ shop, runUntil }) => {
+      shop.onStart = ({ id }) => id === `repeat:${ID}:${timeAt(2)}` && Promise.reject(new Error('declined'));
+      await add(shop);
+      expect(await runUntil(7)).toEqual([1, 2, 2, 3, 4, 5]);
+      expect(shop.records.done.filter((name) => name === TEMPLATE.name)).toHaveLength(LIMIT - 1);
+    });
+
+    describe('after a restart has reset its count', () => {
+      test.beforeEach(async ({ shop, runUntil }) => {
         await add(shop);
         await runUntil(2.5);
-        await shop.evict('repeat');
-        // The pending run is still in the delayed set.
-        await runUntil(3.5);
-        await repair(shop);
-        await restart(shop);
-        await runUntil(9);
-        afterLastRun();
-        await shop.untilIdle();
-        expect(started.size).toBe(3 + LIMIT);
-        expect(paid).toEqual([...started].slice(0, LIMIT));
-      }
-
-      test.for([
-        ['first', 1],
-        ['last', LIMIT],
-      ])('does its work five times when the %s run is retried', async ([, failingRun], { shop, runUntil }) => {
-        const attempts = [];
-        await expectFivePayments(shop, runUntil, (run, { attemptsMade }) => {
-          if (run !== failingRun) return;
-          attempts.push(attemptsMade);
-          if (attemptsMade === 0) throw new Error('declined');
-        });
-        expect(attempts).toEqual([0, 1]);
+        await restartAndUpsert(shop);
       });
 
-      test('does its work five times when later runs overlap the last one', async ({ shop }) => {
-        const { promise, resolve } = Promise.withResolvers();
-        let slowRuns = 0;
-        shop.worker.concurrency = 2;
-        const runUntil = createClock(shop, () => slowRuns);
-        async function holdLastRun(run) {
-          if (run !== LIMIT) return;
-          slowRuns += 1;
-          await promise;
-        }
-        await expectFivePayments(shop, runUntil, holdLastRun, resolve);
+      test('runs seven times if later restarts only skip the upsert', async ({ shop, runUntil }) => {
+        await restart(shop);
+        expect(await runUntil(10)).toHaveLength(2 + LIMIT);
+      });
+
+      test('runs five times if it is recreated with the runs that are left', async ({ shop, runUntil }) => {
+        await runUntil(3.5);
+        await recreate(shop);
+        await runUntil(4.5);
+        await restart(shop);
+        expect(await runUntil(10)).toHaveLength(LIMIT);
+      });
+
+      test('runs five times if it is removed when no runs are left', async ({ shop, runUntil }) => {
+        while (shop.records.countRunsLeft(ID) > 0) await runUntil(currentHour() + 0.5);
+        expect(await shop.queue.removeJobScheduler(ID)).toBe(true);
+        expect(await runUntil(10)).toHaveLength(LIMIT);
       });
     });
 
