@@ -62,6 +62,17 @@ test('the first result for each of these problems is its explanation', () => {
   expect(Object.fromEntries(found)).toEqual(expected);
 });
 
+test('puts the answer to each of these questions in the top three', () => {
+  const engine = new SearchEngine(JSON.parse(readFileSync('dist/search.json', 'utf8')) as Topic[]);
+  for (const [query, url] of [
+    ['job scheduled in the past', '/field-notes/specific-date/'],
+    ['drain does not remove delayed jobs', '/field-notes/busy/#delete-many-delayed-jobs'],
+  ]) {
+    const urls = engine.search(query).results.map(({ section }) => section.url);
+    expect(urls.slice(0, 3), query).toContain(url);
+  }
+});
+
 test('a query that only names a subject finds its lesson first, and a symptom still finds its note', () => {
   const engine = new SearchEngine(JSON.parse(readFileSync('dist/search.json', 'utf8')) as Topic[]);
   const expected = {

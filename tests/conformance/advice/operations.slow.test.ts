@@ -3,9 +3,18 @@ import { runInThisContext } from 'node:vm';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { readMarkedExample } from '#course/lesson/code/example-files.ts';
 import { findRegions } from '#course/lesson/code/example-source.ts';
-import { BULLMQ_VERSIONS, COUNTS, everyJob, LivedInQueue, MONTHLY, TENANTS } from '../../helpers/lived-in-queue.ts';
+import {
+  BULLMQ_VERSIONS,
+  COUNTS,
+  everyJob,
+  LivedInQueue,
+  MONTHLY,
+  OVERDUE,
+  TENANTS,
+} from '../../helpers/lived-in-queue.ts';
 import { loadRecipe } from '../../helpers/recipe.ts';
 import { deleteDelayedJobs } from '../../helpers/remedies.ts';
+import { ADVICE_TEXT } from './advice-text.ts';
 
 const HOUR = 3_600_000;
 /** This date is in the past, so none of the queue's other delayed jobs become due. */
@@ -171,6 +180,19 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
       });
       await vi.waitUntil(async () => (await queue.getJobState(job.id)) === 'failed', { timeout: 20_000 });
       expect(ran).toEqual(['child']);
+    });
+
+    test('drain() deletes waiting jobs, but keeps delayed ones unless it is passed true', async () => {
+      expect(ADVICE_TEXT.get('note busy')).toContain(
+        'deletes waiting jobs, but it keeps delayed ones unless you pass `true`',
+      );
+      // While a scheduler's run is waiting, drain() trims the wrong ids from the list.
+      for (const id of Object.keys(OVERDUE)) await redis.lrem('bull:mail:wait', 1, await nextRunOf(id));
+      expect(await app.changesFrom(() => queue.drain())).toEqual({
+        ...everyJob('wait', 'wait → gone'),
+        ...everyJob('prioritized', 'prioritized → gone'),
+      });
+      expect(await app.changesFrom(() => queue.drain(true))).toMatchObject(everyJob('delayed', 'delayed → gone'));
     });
 
     test('clean() deletes no delayed job while schedulers’ runs fill its first batch', async () => {
