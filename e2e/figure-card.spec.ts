@@ -343,6 +343,22 @@ test('a challenge that needs a fresh start begins with the card’s only link th
   await expect(figure.locator('[data-main]')).toBeFocused();
 });
 
+test('the ZPOPMIN figure names the head after the reader’s pop, and counts again after an urgent job', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/');
+  for (const [button, headline] of [
+    ['Busy day', '5 new jobs went ahead of digest'],
+    ['Pop one job', 'job-10 is next'],
+    ['Add urgent', '6 new jobs went ahead of digest'],
+    ...['job-11', 'invoice', 'receipt', 'digest'].map((job) => ['Pop one job', `${job} is next`]),
+  ]) {
+    await press(button)(figure);
+    await expect(figure.locator('.verdict')).toContainText(headline);
+  }
+});
+
 test('the ZPOPMIN figure says how long the starved job waited, and then names a new head', async ({ page }) => {
   const figure = await openFigure(page, 'zpopmin', `/r4-03/zpopmin/?zpopmin=1.busy${'.pop'.repeat(5)}`);
   await expect(figure.locator('.verdict')).toHaveText('digest ran after 9 jobs only once the urgent jobs stopped');

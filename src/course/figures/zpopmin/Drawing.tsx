@@ -31,7 +31,7 @@ export function Drawing({ frame, simple, width }: DrawingProps<ZpopminState, Zpo
         caption: ahead > 0 ? stopped : 'lower scores went first',
         tone: ahead > 0 ? 'lost' : 'ink',
       };
-    if (ahead > 0 && !taken.includes(STARVED))
+    if (ahead > 0 && !taken.includes(STARVED) && !state.isStepping)
       return { text: count(ahead, 'new job'), caption: `went ahead of ${STARVED}`, tone: 'lost' };
     if (!head)
       return {

@@ -21,6 +21,7 @@ export const crowded = [
   '.pop'.repeat(5),
   '.pop'.repeat(6),
   `${'.pop'.repeat(5)}.add-1`,
+  `.busy${'.pop'.repeat(4)}`,
   `.busy${'.pop'.repeat(5)}`,
   `${'.add-2'.repeat(3)}.pop.pop.add-1`,
   `${'.add-3'.repeat(10)}.add-1`,

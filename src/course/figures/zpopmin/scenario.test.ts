@@ -47,6 +47,26 @@ test('remembers a busy day that got past its first round, until the figure start
   expect(links.map((link) => Boolean(after(link).state.hasBeenBusy))).toEqual([false, true, false, true, false]);
 });
 
+test.each([
+  ['1.busy.pop', true],
+  ['1.add-1.pop', true],
+  ['1.busy._pause-3.pop', true],
+  ['1.busy.pop.add-3', true],
+  ['1.busy', false],
+  ['1.busy.add-3', false],
+  ['1.busy.pop.add-1', false],
+  ['1.busy.pop.add-2', false],
+  ['1.pop.busy', false],
+  ['1.pop.again', false],
+])('after %s, isStepping is %s', (link, isStepping) => {
+  expect(Boolean(after(link).state.isStepping)).toBe(isStepping);
+});
+
+test('a busy day’s own pops don’t count as the reader’s', () => {
+  const { moments } = new Replay(zpopmin, '1.busy.pop.busy').view();
+  expect(moments.map(({ state }) => state.isStepping)).toEqual(Array(9).fill(false));
+});
+
 test('says that an empty pop deletes the counter, and then numbers the next job 1', () => {
   const link = `1${'.pop'.repeat(6)}`;
   expect(after(link).sentence).toMatch(/returns nothing.*deletes its arrival counter/);

@@ -13,6 +13,8 @@ export interface ZpopminState {
   readonly latest?: string | undefined;
   /** Set once a busy day has gone on long enough to say why `digest` is still waiting. */
   readonly hasBeenBusy?: true;
+  /** Set by the reader's own pop, until a new job overtakes an older one. */
+  readonly isStepping?: boolean | undefined;
 }
 
 export type ZpopminActions = {
@@ -72,7 +74,7 @@ function add({ send, prepare, state }: ActionContext<ZpopminState>, priority: nu
   addPrioritized(send, MAIL, { id, tier: priority });
   const overtaken = Number(prepare('ZREVRANK', MAIL.prioritized, id));
   return {
-    state: { ...state, added: state.added + 1, latest: id },
+    state: { ...state, added: state.added + 1, latest: id, isStepping: state.isStepping && overtaken === 0 },
     sentence: `${code(id)} joins the back of priority ${priority}${overtaken > 0 ? `, ahead of ${count(overtaken, 'older job')}` : ''}.`,
   };
 }
@@ -85,7 +87,7 @@ function playBusyDay(context: ActionContext<ZpopminState>): Result<ZpopminState>
     ({ state } = start(context));
     moment({ state, sentence: 'The day starts again with the original five jobs.', ms: PACE.first });
   }
-  const sentence = `Urgent jobs arrive as fast as the worker pops them, so ${code(STARVED)} never gets its turn.`;
+  const sentence = `While urgent jobs arrive as fast as the worker pops them, ${code(STARVED)} never runs.`;
   for (let round = 1; round <= BUSY_ROUNDS; round += 1) {
     const [ms, caption] = round === 1 ? [PACE.first, {}] : [PACE.later, { sentence }];
     if (round > 1) state = { ...state, hasBeenBusy: true };
@@ -104,7 +106,7 @@ export const zpopmin: Scenario<ZpopminState, ZpopminActions> = {
   watch: () => [MAIL.prioritized, MAIL.active, MAIL.pc],
   start,
   actions: {
-    pop: { params: [], run: pop },
+    pop: { params: [], run: (context) => pop({ ...context, state: { ...context.state, isStepping: true } }) },
     add: { params: [whole(1, 3)], run: add },
     again: { params: [], run: start },
     busy: { params: [], continuesOnRepeat: true, run: playBusyDay },
