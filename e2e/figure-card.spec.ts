@@ -241,6 +241,18 @@ test('the clock’s prompts lead from its opening to its second challenge, and e
   await expect(figure.locator('[data-reached]')).toHaveCount(2);
 });
 
+test('the clock asks for Play after a long first drag has emptied the set', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const figure = await openFigure(page, 'clock', '/r4/');
+  const prompt = figure.locator('.card-prompt:visible');
+  await figure.getByRole('slider', { name: 'now', exact: true }).press('End');
+  await press('Wake worker')(figure);
+  await expect(prompt).toHaveText('Now press Play to start again, and let the worker time its own sleeps.');
+  await press('Play')(figure);
+  await expect(figure.locator('.card-status')).toContainText('4 jobs exactly on time');
+  await expect(prompt).toContainText('Challenge:');
+});
+
 test('shows one prompt at a time and remembers completed challenges', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const figure = await openFigure(page, 'clock', '/r4/');

@@ -11,6 +11,7 @@ const RESTART = 'Restart the worker, so that it asks for the due jobs.';
 const WAKE = 'Now wake the worker.';
 const DRAG = 'Drag the clock to the next due time, and wake the worker.';
 const PLAY = 'Now press Play to let the worker time its own sleeps.';
+const PLAY_AGAIN = 'Now press Play to start again, and let the worker time its own sleeps.';
 const WAKING_GOALS = chooseGoals(clock);
 const CRASH_GOALS = chooseGoals(clock, 'restart-four overtake');
 
@@ -25,7 +26,7 @@ function obeyPrompts(replay, goals) {
     if (!prompt) break;
     prompts.push(prompt);
     if (prompt === DRAG) replay.act('drag', frame.state.now + untilNextWake(frame.state) / 1000);
-    replay.act(prompt === PLAY ? 'play' : 'claim');
+    replay.act(prompt === PLAY || prompt === PLAY_AGAIN ? 'play' : 'claim');
   }
   return prompts;
 }
@@ -36,7 +37,11 @@ test.each([
   ['woke the worker first', 'claim', [DRAG, PLAY]],
   ['woke the worker too early', `claim.${drag(235)}.claim`, [DRAG, PLAY]],
   ['crashed the worker', 'worker-crashed', [RESTART, DRAG, PLAY]],
-  ['dragged the clock to the end', drag(600), [WAKE]],
+  ['dragged the clock to the end', drag(600), [WAKE, PLAY_AGAIN]],
+  ['pressed Play when every job was overdue', `${drag(600)}.play`, [PLAY_AGAIN]],
+  ['dragged the clock past every job but the last', drag(420), [WAKE, DRAG, PLAY_AGAIN]],
+  ['interrupted Play before the worker’s first sleep had ended', `play._pause-0.${drag(600)}`, [WAKE, PLAY_AGAIN]],
+  ['interrupted Play after the worker had woken itself', `play._pause-3.${drag(600)}`, []],
   ['dragged the clock back to the start', drag(0), [DRAG]],
   ['pressed Play first', 'play', []],
   ['chose 10,000 jobs', 'jobs-crowd', []],
