@@ -110,6 +110,40 @@ test('a finger drags the clock by its line, but a tap or a scroll there changes 
   await expect(slider).toHaveAttribute('aria-valuetext', '21:01:00');
 });
 
+test('a finger taps the clock’s axis or drags from it, but a scroll there changes nothing', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const { figure, slider } = await openSlider(page, 'clock', '/r4/', 'now');
+  const labelOf = (time: string) => figure.locator('.tick-label').getByText(time);
+  await (await touch(page, labelOf('21:08'), 8)).send('touchEnd');
+  await expect(slider).toHaveAttribute('aria-valuetext', '21:08:00');
+
+  const drag = await touch(page, labelOf('21:02'));
+  // The labels are about 66 px apart.
+  await drag.move(66, 0);
+  await drag.send('touchEnd');
+  await expect(slider).toHaveAttribute('aria-valuetext', '21:04:00');
+  expect(await page.evaluate(() => scrollY)).toBe(drag.scrolled);
+
+  const scroll = await touch(page, labelOf('21:08'));
+  await scroll.move(25, -100);
+  await scroll.send('touchEnd');
+  await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(scroll.scrolled + 50);
+  await expect(slider).toHaveAttribute('aria-valuetext', '21:04:00');
+});
+
+test.describe('on a phone that corrects near misses', () => {
+  test.use({ isMobile: true });
+
+  test('a tap just below the clock’s axis changes nothing', async ({ page }) => {
+    const { figure, slider } = await openSlider(page, 'clock', '/r4/', 'now');
+    const { x, y, width, height } = await figure.locator('.ruler').boundingBox();
+    await page.touchscreen.tap(x + width - 10, y + height + 4);
+    await expect(figure).toHaveAttribute('data-step', '0');
+    await page.touchscreen.tap(x + width - 10, y + height - 4);
+    await expect(slider).toHaveAttribute('aria-valuetext', '21:10:00');
+  });
+});
+
 test('a small vertical handle takes the first drag only while a prompt asks for it', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const { figure, slider } = await openSlider(

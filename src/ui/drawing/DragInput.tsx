@@ -1,8 +1,7 @@
 import { least } from 'd3-array';
-import { use, useEffect, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { useEnabled } from '../controls/lock.ts';
 import { hideHint, showHint } from './hint.ts';
-import { StageContext } from './stage-context.ts';
 import type { Point, Scale } from './types.ts';
 import { useDrag } from './use-drag.ts';
 
@@ -38,7 +37,10 @@ interface DragInputProps extends Drag {
   readonly nudge?: number;
   /** Marks it as the primary action of a figure that has no button. */
   readonly isOnlyControl?: boolean;
-  /** Areas outside the parent that start the same drag. A tap on one changes nothing. */
+  /**
+   * Areas outside the parent that start the same drag. A tap on one changes nothing, unless it has the class
+   * `drag-track`, which brings the value to the pointer. A track's left edge must be at 0 px on `scale`.
+   */
   readonly children?: ReactNode;
 }
 
@@ -54,12 +56,20 @@ function findArrow(handle: Element, clientX: number): number {
   return Number(share > 1 - ARROW_SHARE) - Number(share < ARROW_SHARE);
 }
 
+/** Converts a length on screen to the drawing's px. A large text size enlarges a drawing, and a dock can shrink it. */
+function toDrawing(handle: Element, px: number): number {
+  const layout = handle.closest<HTMLElement>('.drawing-layout')!;
+  return (px * layout.offsetWidth) / layout.getBoundingClientRect().width;
+}
+
+const findTrack = (target: EventTarget): DOMRect | undefined =>
+  (target as Element).closest('.drag-track')?.getBoundingClientRect();
+
 /** Makes its parent draggable. Keyboards and screen readers get a native slider. */
 export function DragInput(props: DragInputProps): ReactNode {
   const { label, text, value, min, max, step = 1, scale, axis = 'x', onChange, onDraggingChange } = props;
   const { nudge, snapTo = [], firstDrag, isOnlyControl, onPointedChange, children } = props;
   const isEnabled = useEnabled();
-  const zoom = use(StageContext)?.zoom ?? 1;
   const handle = useRef<HTMLSpanElement>(null);
   /** Where the drag began, on the scale that it began with. */
   const origin = useRef<{ readonly position: number; readonly scale: Scale }>(undefined);
@@ -78,24 +88,30 @@ export function DragInput(props: DragInputProps): ReactNode {
     if (next !== value) onChange(next);
     return next !== value;
   }
-  const onPointerDown = useDrag({
+  /** Moves to a distance from the drag's origin, in px on screen, or to a value in `snapTo` near there. */
+  function moveBy(distance: number): void {
+    const start = (origin.current ??= { position: scale(value), scale });
+    const position = start.position + toDrawing(handle.current!, distance);
+    const distanceTo = (stop: number): number => Math.abs(start.scale(stop) - position);
+    const near = snapTo.filter((stop) => distanceTo(stop) <= SNAP_DISTANCE);
+    change(least(near, distanceTo) ?? start.scale.invert(position));
+  }
+  const startDrag = useDrag({
     isDrag: ({ x, y }: Point) =>
       axis === 'x' ? Math.abs(x) > Math.abs(y) : isArmed || firstDrag === 'any' || (firstDrag === 'down' && y > 0),
-    onStart() {
+    onStart({ target, x }) {
       hideHint();
       handle.current!.querySelector('input')!.focus({ preventScroll: true });
-      origin.current = undefined;
+      const track = findTrack(target);
+      origin.current = track && { position: toDrawing(handle.current!, x - track.x), scale };
       onDraggingChange?.(true);
       onPointedChange?.(true);
     },
+    // Only a press on a track has an origin before the pointer moves.
+    onPress: () => origin.current && moveBy(0),
     onMove(offset) {
-      origin.current ??= { position: scale(value), scale };
       setArmed(false);
-      const start = origin.current;
-      const position = start.position + offset[axis] / zoom;
-      const distanceTo = (stop: number): number => Math.abs(start.scale(stop) - position);
-      const near = snapTo.filter((stop) => distanceTo(stop) <= SNAP_DISTANCE);
-      change(least(near, distanceTo) ?? start.scale.invert(position));
+      moveBy(offset[axis]);
     },
     onTap({ clientX, pointerType, target }) {
       const arrow = nudge && target === handle.current ? findArrow(handle.current!, clientX) : 0;
@@ -117,7 +133,10 @@ export function DragInput(props: DragInputProps): ReactNode {
       className="drag-input"
       data-axis={axis}
       data-touch={isArmed ? 'armed' : firstDrag}
-      onPointerDown={isEnabled ? onPointerDown : undefined}
+      onPointerDown={(event) => {
+        // Browsers redirect a near miss to the track, but a tap on a label below it should change nothing.
+        if (isEnabled && event.clientY <= (findTrack(event.target)?.bottom ?? Infinity)) startDrag(event);
+      }}
       onPointerEnter={({ pointerType }) => pointerType === 'mouse' && onPointedChange?.(true)}
       onPointerLeave={({ pointerType }) => pointerType === 'mouse' && onPointedChange?.(false)}
     >

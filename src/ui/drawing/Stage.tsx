@@ -56,6 +56,7 @@ export function Stage({ height, instant = false, children }: StageProps): ReactN
     return () => observer.disconnect();
   }, []);
 
+  // The drawing is enlarged to follow the reader's text size.
   const zoom = available ? Math.max(Math.min(rem / DEFAULT_REM, available / MIN_WIDTH), 1) : 1;
   const measured = available && Math.max(Math.floor(available / zoom), MIN_LAYOUT_WIDTH);
 
@@ -98,8 +99,8 @@ function findShownWidth(id: string): number | undefined {
   return width ? ASSUMED_WIDTHS[width < NARROW_BELOW ? 1 : 0] : undefined;
 }
 
-type LayoutProps = Pick<StageState, 'width' | 'height' | 'isMeasured' | 'isStill' | 'zoom'> &
-  Pick<StageProps, 'children'>;
+type LayoutProps = Pick<StageState, 'width' | 'height' | 'isMeasured' | 'isStill'> &
+  Pick<StageProps, 'children'> & { readonly zoom: number };
 
 function Layout({ width, height, isMeasured, isStill, zoom, children }: LayoutProps): ReactNode {
   const isNarrow = width < NARROW_BELOW;
@@ -117,11 +118,10 @@ function Layout({ width, height, isMeasured, isStill, zoom, children }: LayoutPr
       isNarrow,
       isMeasured,
       isStill,
-      zoom,
       landings,
       canAnimate: () => drawnWidth.current === width && !isStill,
     }),
-    [width, height, isNarrow, isMeasured, isStill, zoom, landings],
+    [width, height, isNarrow, isMeasured, isStill, landings],
   );
   return (
     <div

@@ -13,8 +13,6 @@ export interface StageSize {
 export interface StageState extends StageSize {
   /** False in the server's HTML, which assumes a width and stretches to fit. */
   readonly isMeasured: boolean;
-  /** How much the drawing is enlarged to follow the reader's text size. */
-  readonly zoom: number;
   /** Whether changes apply without animation. */
   readonly isStill: boolean;
   /** Whether the change being rendered should animate. The first render and a resize never do. */

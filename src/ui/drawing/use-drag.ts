@@ -10,7 +10,9 @@ const MOUSE_SLOP = 3;
 interface DragHandlers {
   /** Whether a finger that has moved by this much, in px, is dragging rather than scrolling. */
   readonly isDrag: (offset: Point) => boolean;
-  readonly onStart: () => void;
+  readonly onStart: (press: Press) => void;
+  /** Called when a mouse button goes down or a finger taps, after `onStart` and once the figure has paused. */
+  readonly onPress: () => void;
   /** @param offset from where the pointer went down, in px */
   readonly onMove: (offset: Point) => void;
   /** Called after `onStart`, if the pointer is released without having moved. */
@@ -23,6 +25,7 @@ interface DragHandlers {
 interface Press extends Point {
   readonly pointerId: number;
   readonly isTouch: boolean;
+  readonly target: EventTarget;
 }
 
 /**
@@ -39,7 +42,7 @@ export function useDrag(handlers: DragHandlers): (event: ReactPointerEvent) => v
   const start = useEffectEvent((): void =>
     flushSync(() => {
       drag.current = { release: hold?.(), hasMoved: false };
-      handlers.onStart();
+      handlers.onStart(press!);
     }),
   );
   const finish = useEffectEvent((isCancelled: boolean): void => {
@@ -53,6 +56,7 @@ export function useDrag(handlers: DragHandlers): (event: ReactPointerEvent) => v
 
   useEffect(() => {
     if (!press) return;
+    if (!press.isTouch) current().onPress();
     const slop = press.isTouch ? TOUCH_SLOP : MOUSE_SLOP;
     function move({ clientX, clientY }: PointerEvent): void {
       const offset = { x: clientX - press!.x, y: clientY - press!.y };
@@ -63,7 +67,10 @@ export function useDrag(handlers: DragHandlers): (event: ReactPointerEvent) => v
       current().onMove(offset);
     }
     function lift(event: PointerEvent): void {
-      if (!drag.current) start();
+      if (!drag.current) {
+        start();
+        current().onPress();
+      }
       if (!drag.current!.hasMoved) current().onTap(event);
       listeners.abort();
       finish(false);
@@ -88,13 +95,13 @@ export function useDrag(handlers: DragHandlers): (event: ReactPointerEvent) => v
   useEffect(() => () => finish(false), []);
 
   return (event) => {
-    const { button, isPrimary, pointerId, pointerType, clientX: x, clientY: y } = event;
+    const { button, isPrimary, pointerId, pointerType, target, clientX: x, clientY: y } = event;
     if (button !== 0 || !isPrimary || press) return;
     event.preventDefault();
-    const isTouch = pointerType !== 'mouse';
-    setPress({ pointerId, isTouch, x, y });
-    if (isTouch) return;
+    const next = { pointerId, isTouch: pointerType !== 'mouse', target, x, y };
+    setPress(next);
+    if (next.isTouch) return;
     drag.current = { release: hold?.(), hasMoved: false };
-    handlers.onStart();
+    handlers.onStart(next);
   };
 }

@@ -77,6 +77,7 @@ export function Drawing({
           max: to / 1000,
           step: HALF_HOUR / 1000,
           nudge: HOUR / 1000,
+          hasTrack: true,
           onChange: (second) => act('now', (second * 1000 - from) / HALF_HOUR),
         }}
       />

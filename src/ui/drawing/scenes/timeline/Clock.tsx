@@ -22,12 +22,17 @@ export interface ClockOptions {
     | (Pick<Drag, 'min' | 'max' | 'step' | 'snapTo' | 'onChange'> & {
         readonly nudge: number;
         readonly isOnlyControl?: boolean;
+        /** Whether a press on the axis brings the clock there. Leave it out if the axis holds the jobs' labels. */
+        readonly hasTrack?: boolean;
       })
     | undefined;
 }
 
 /** How far the time is from the middle of the clock, and how wide it is, in px. */
 const READOUT = { wide: { gap: 52, width: 104 }, narrow: { gap: 44, width: 84 } };
+
+/** How far the track reaches above the axis, in px. That covers the dots on the axis, but stays clear of the jobs. */
+const TRACK_OVERHANG = 6;
 
 /** The width of a tabular digit, in em. */
 const DIGIT_EMS = 0.62;
@@ -70,10 +75,11 @@ export function Clock({
   drag,
   isMain,
 }: ClockOptions & { readonly measures: Measures }): ReactNode {
-  const { x, header, axis, isNarrow } = measures;
+  const { x, width, header, axis, underside, isNarrow } = measures;
   const now = use(PlayheadContext).time;
   const readout = READOUT[isNarrow ? 'narrow' : 'wide'];
   const y = header / 2 + 1;
+  const track = { y: axis - TRACK_OVERHANG - y, width, height: underside - axis + TRACK_OVERHANG };
   const isLeft = (time: number): boolean => placeReadout(time, score, measures).isLeft;
   const readoutX = (time: number): number => x(time) + (isLeft(time) ? -readout.gap - readout.width : readout.gap);
   const heading = score ? (time: number): string => placeReadout(time, score, measures).text : caption;
@@ -109,6 +115,8 @@ export function Clock({
               scale={x}
             >
               <span className="clock-line-target" style={{ height: axis - y }} />
+              {/* The track cancels out the clock's movement, so that it stays on the axis. */}
+              {drag.hasTrack && <Timed at={(time) => ({ ...track, x: -x(time) })} className="drag-track" />}
             </DragInput>
           )}
         </span>
