@@ -56,12 +56,13 @@ function findArrow(handle: Element, clientX: number): number {
   return Number(share > 1 - ARROW_SHARE) - Number(share < ARROW_SHARE);
 }
 
-/** Converts a length on screen to the drawing's px. A large text size enlarges a drawing, and a dock can shrink it. */
-function toDrawing(handle: Element, px: number): number {
+/** Measures how much the drawing is scaled on screen. A large text size enlarges it, and a dock can shrink it. */
+function measureZoom(handle: Element): number {
   const layout = handle.closest<HTMLElement>('.drawing-layout')!;
-  return (px * layout.offsetWidth) / layout.getBoundingClientRect().width;
+  return layout.getBoundingClientRect().width / layout.offsetWidth;
 }
 
+/** Returns the bounds of the track that a pointer landed on, if any. */
 const findTrack = (target: EventTarget): DOMRect | undefined =>
   (target as Element).closest('.drag-track')?.getBoundingClientRect();
 
@@ -73,6 +74,7 @@ export function DragInput(props: DragInputProps): ReactNode {
   const handle = useRef<HTMLSpanElement>(null);
   /** Where the drag began, on the scale that it began with. */
   const origin = useRef<{ readonly position: number; readonly scale: Scale }>(undefined);
+  const zoom = useRef(1);
   // A tap lets a finger make one vertical drag.
   const [isArmed, setArmed] = useState(false);
   useEffect(() => {
@@ -88,10 +90,10 @@ export function DragInput(props: DragInputProps): ReactNode {
     if (next !== value) onChange(next);
     return next !== value;
   }
-  /** Moves to a distance from the drag's origin, in px on screen, or to a value in `snapTo` near there. */
+  /** Moves `distance` screen px from the drag's origin, and snaps to a nearby value in `snapTo`. */
   function moveBy(distance: number): void {
     const start = (origin.current ??= { position: scale(value), scale });
-    const position = start.position + toDrawing(handle.current!, distance);
+    const position = start.position + distance / zoom.current;
     const distanceTo = (stop: number): number => Math.abs(start.scale(stop) - position);
     const near = snapTo.filter((stop) => distanceTo(stop) <= SNAP_DISTANCE);
     change(least(near, distanceTo) ?? start.scale.invert(position));
@@ -102,8 +104,9 @@ export function DragInput(props: DragInputProps): ReactNode {
     onStart({ target, x }) {
       hideHint();
       handle.current!.querySelector('input')!.focus({ preventScroll: true });
+      zoom.current = measureZoom(handle.current!);
       const track = findTrack(target);
-      origin.current = track && { position: toDrawing(handle.current!, x - track.x), scale };
+      origin.current = track && { position: (x - track.x) / zoom.current, scale };
       onDraggingChange?.(true);
       onPointedChange?.(true);
     },
