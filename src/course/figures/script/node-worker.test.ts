@@ -1,6 +1,6 @@
 /** Checks the field notes against BullMQ's own client and worker on a real server. */
 import { Queue, Worker } from 'bullmq';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { RealRedis } from '#tests/helpers/real-redis.ts';
 
 let real: RealRedis;
@@ -90,6 +90,8 @@ test('times passed as strings break delays, intervals and dates', async () => {
       const next = Number(await real.call('ZSCORE', 'emq:text:repeat', 'sync'));
       expect(next, `start ${start}`).toBeLessThanOrEqual(Date.now());
       await real.call('DEL', 'emq:text:wait');
+      // A second upsert in the same millisecond would get the same job id, and move to the next slot.
+      await vi.waitUntil(() => Date.now() > next, { interval: 1 });
     }
 
     const delay = asNumber(Date.now() + '60000') - Date.now();
