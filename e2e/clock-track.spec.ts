@@ -4,7 +4,7 @@ import type { Locator } from '@playwright/test';
 import { centreOf, openFigure, openPausedFigure } from './figures.ts';
 import { expect, test, withLargeText } from './fixtures.ts';
 
-const expectTime = (figure: Locator, time: string | RegExp) =>
+const expectTime = (figure: Locator, time: string) =>
   expect(figure.getByRole('slider', { name: 'now', exact: true })).toHaveAttribute('aria-valuetext', time);
 
 /** Moves the mouse to one of the axis's labels, or `offset` px to the right of it. */
@@ -45,7 +45,7 @@ test('Escape cancels a press on the axis', async ({ page }) => {
   await expect(figure.getByRole('button', { name: 'Reset' })).toBeDisabled();
 });
 
-test('a click snaps to a due time that is near, and can’t go back past a claim', async ({ page }) => {
+test('a click snaps to a nearby due time, and can’t go back past a claim', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const figure = await openFigure(page, 'clock', '/r4/');
   await clickAt(figure, '21:04', 8);
@@ -62,7 +62,7 @@ for (const [id, path, label, time] of [
   ['clock', '/embed/clock/', '21:06', '21:06:00'],
   ['cron-or-interval', '/embed/cron-or-interval/', '10:00', 'Monday 10:00'],
 ]) {
-  test(`the axis on ${path} takes a click, and nothing scrolls sideways`, async ({ page }) => {
+  test(`the axis on ${path} responds to a click, and nothing scrolls sideways`, async ({ page }) => {
     const figure = await openFigure(page, id, path);
     await clickAt(figure, label);
     await expectTime(figure, time);
@@ -92,18 +92,16 @@ test('the clock stays under the pointer when a phone’s dock shrinks the drawin
   await phrase.click();
   const dock = figure.locator('[data-dock]');
   await expect(dock.locator('[data-stage]')).toHaveCSS('scale', /^0\./);
-  const moveTo = (label: string) =>
-    centreOf(dock.getByText(label, { exact: true })).then(({ x, y }) => page.mouse.move(x, y));
-  await moveTo('21:06');
+  await pointAt(dock, '21:06');
   await page.mouse.down();
   await expectTime(figure, '21:06:00');
-  await moveTo('21:02');
+  await pointAt(dock, '21:02');
   await page.mouse.up();
   await expectTime(figure, '21:02:00');
   expect(await dock.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
 });
 
-test('the axis leaves the jobs their own drags, and nothing below it responds', async ({ page }) => {
+test('the track covers the axis, but not the jobs above it or the area below it', async ({ page }) => {
   const figure = await openFigure(page, 'clock', '/r4/');
   const job = figure.getByRole('slider', { name: 'Due time of backup' });
   const { x, y, width, height } = await job.boundingBox();
@@ -128,7 +126,7 @@ test('a click on a job’s label in the sweep figure’s axis leaves its clock a
 test.describe('with a fake clock', () => {
   test.use({ hasOwnBrowser: true });
 
-  // The first sleep runs from 21:03:15 to 21:04, and the second, which these clicks interrupt, from there to 21:06:30.
+  // These clicks interrupt the sleep that starts at 21:04, so the first is on the value that the slider still has.
   for (const label of ['21:04', '21:08']) {
     test(`a click at ${label} interrupts Play while the clock is moving`, async ({ page }) => {
       const figure = await openPausedFigure(page, 'clock', '/r4/');

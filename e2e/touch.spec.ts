@@ -131,7 +131,7 @@ test('a finger taps the clock’s axis or drags from it, but a scroll there chan
   await expect(slider).toHaveAttribute('aria-valuetext', '21:04:00');
 });
 
-test.describe('on a phone that corrects near misses', () => {
+test.describe('with a mobile browser’s touch adjustment', () => {
   test.use({ isMobile: true });
 
   test('a tap just below the clock’s axis changes nothing', async ({ page }) => {

@@ -1,4 +1,4 @@
-/** The design that `limit-begins-anew.mdx` gives for new schedules, with workers running, a replica and a fake clock. */
+/** The design that `limit-begins-anew.mdx` recommends for new schedules, with workers, a replica and a fake clock. */
 import { afterEach, beforeEach, describe, expect, test as plainTest, vi } from 'vitest';
 import { HOUR } from '#lib/time.ts';
 import { crash, test as deploymentTest, through, until, untilReplicated } from '../../helpers/deployment.ts';
@@ -88,7 +88,7 @@ async function startLender(app, bullmq, schedule) {
 beforeEach(() => void vi.setSystemTime(timeAt(0.5)));
 afterEach(() => vi.useRealTimers());
 
-plainTest('the note still gives the design that these tests follow', () => {
+plainTest('the note still describes the design that these tests follow', () => {
   for (const words of [
     'store a row for each instalment in your own database, with its due time and whether it has been paid',
     'Run one scheduler often, such as every hour, on its own queue',

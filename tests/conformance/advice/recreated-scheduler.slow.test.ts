@@ -65,10 +65,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
       expect(await runUntil(10)).toHaveLength(4 + LIMIT);
     });
 
-    test('overruns a lowered limit if a restart upserts it although nothing has changed', async ({
-      shop,
-      runUntil,
-    }) => {
+    test('exceeds a lowered limit if the app always upserts it at startup', async ({ shop, runUntil }) => {
       await add(shop);
       await runUntil(2.5);
       await recreate(shop);

@@ -58,7 +58,7 @@ test.each([
   ['1.busy.pop.add-2', false],
   ['1.pop.busy', false],
   ['1.pop.again', false],
-])('after %s, isStepping is %s', (link, isStepping) => {
+])('sets isStepping from the reader’s pop until a job is overtaken: %s gives %s', (link, isStepping) => {
   expect(Boolean(after(link).state.isStepping)).toBe(isStepping);
 });
 
