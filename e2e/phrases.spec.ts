@@ -3,7 +3,7 @@ import { press } from '#course/figures/testing/contract.ts';
 import type { Locator, Page } from '@playwright/test';
 import { expectNoAxeViolations } from './axe.ts';
 import { contentOf, openFigure, stepOf } from './figures.ts';
-import { expect, test, wake, withLargeText } from './fixtures.ts';
+import { expect, scrollOf, test, wake, withLargeText } from './fixtures.ts';
 
 const LESSON = '/r4-03/zpopmin/';
 
@@ -45,6 +45,8 @@ for (const [side, width, height, lesson, figure] of [
     await phrase.press('Enter');
     for (let tab = 0; tab < 3; tab++) {
       await page.keyboard.press('Tab');
+      // Tab scrolls smoothly, so wait until the focused element has stopped moving.
+      await expect.poll(async () => (await scrollOf(page)) - (await scrollOf(page))).toBe(0);
       await expect.poll(isUncovered).toBe(true);
     }
   });
