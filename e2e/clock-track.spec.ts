@@ -126,7 +126,7 @@ test('a click on a job’s label in the sweep figure’s axis leaves its clock a
 test.describe('with a fake clock', () => {
   test.use({ hasOwnBrowser: true });
 
-  // These clicks interrupt the sleep that starts at 21:04, so the first is on the value that the slider still has.
+  // The slider reads 21:04 throughout this sleep, so a click there must stop Play without changing the value.
   for (const label of ['21:04', '21:08']) {
     test(`a click at ${label} interrupts Play while the clock is moving`, async ({ page }) => {
       const figure = await openPausedFigure(page, 'clock', '/r4/');
