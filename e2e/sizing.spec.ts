@@ -53,6 +53,21 @@ test('the capacity calculator answers, refuses bad input and keeps its size on a
   await expect(field('Jobs in the backlog')).toHaveValue('9000');
 });
 
+test('a new visit never gets an earlier visit’s fields, but Back to that visit does', async ({ page }) => {
+  const rate = page.getByRole('textbox', { name: 'Jobs per minute' });
+  await page.goto('/production/capacity/');
+  const opening = await rate.inputValue();
+  await rate.fill('777');
+  await page.goto('/');
+  await page.goto('/production/capacity/');
+  await page.reload();
+  await expect(rate).toBeEnabled();
+  await expect(rate).toHaveValue(opening);
+  await page.goBack();
+  await page.goBack();
+  await expect(rate).toHaveValue('777');
+});
+
 test('Back restores the calculator’s fields after a link to a heading', async ({ page }) => {
   await page.goto('/production/capacity/');
   const calculator = page.getByRole('group', { name: 'Capacity calculator' });

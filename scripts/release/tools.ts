@@ -122,6 +122,7 @@ export async function recordSizing({ page }: Recorder): Promise<NonNullable<Rele
   await page.goto('/production/capacity/');
   await page.locator('[data-sizing]').scrollIntoViewIfNeeded();
   for (const [name, text] of Object.entries(fields)) await page.getByRole('textbox', { name }).fill(text);
+  await page.reload();
   const stored = await page.evaluate(() => sessionStorage.getItem('sizing'));
   if (!stored) throw new Error('The calculator saved nothing under "sizing".');
   return { text: stored.slice(stored.indexOf('\n') + 1), fields };

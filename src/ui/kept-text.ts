@@ -1,38 +1,85 @@
+/** Keeps a page's text in `sessionStorage`, so that it survives a reload or Back. A new visit starts without it. */
 import { isLinkText } from '#lib/link-envelope.ts';
 
 /** A heading's anchor is the same visit, but link text in the fragment brings its own state. */
 const withoutAnchor = (address: string): string =>
   address.replace(/#(.*)/, (hash, fragment: string) => (isLinkText(fragment) ? hash : ''));
 
-/**
- * What a page had when the reader left it, for when they come back to it or load it again in the same tab; a new visit
- * finds nothing.
- * @param name of the page's own
- */
-export function keptText(name: string): string | undefined {
-  const [visit] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-  const [, address = '', text] = /^(.*)\n([^]*)$/.exec(read(name)) ?? [];
-  // Back may lead to another visit than the last; a reload never does, though the address may have changed on the way.
-  const isThatVisit =
-    visit?.type === 'reload' ||
-    (visit?.type === 'back_forward' && withoutAnchor(address) === withoutAnchor(window.location.href));
-  return isThatVisit ? text : undefined;
+const navigationType = (): string | undefined =>
+  (performance.getEntriesByType('navigation')[0] as PerformanceNavigationTiming | undefined)?.type;
+
+const isReturning = (): boolean => navigationType() === 'reload' || navigationType() === 'back_forward';
+
+let visit: string | undefined;
+
+/** Identifies this visit to the page. The history entry carries the id through a reload or Back. */
+function visitId(): string {
+  visit ??= (isReturning() && history.state?.visit) || String(Math.random());
+  return visit!;
 }
 
-function read(name: string): string {
+function markHistoryEntry(): void {
+  if (history.state?.visit !== visitId()) history.replaceState({ ...history.state, visit: visitId() }, '');
+}
+
+function isFromThisVisit(name: string): boolean {
+  const owner = read(`${name}-visit`);
+  // Earlier releases did not record the visit.
+  return owner === '' ? isReturning() : owner === visitId();
+}
+
+function read(key: string): string {
   try {
-    return sessionStorage.getItem(name) ?? '';
+    return sessionStorage.getItem(key) ?? '';
   } catch {
-    return ''; // blocked
+    return ''; // Storage is blocked.
   }
 }
 
-/** Keeps a text, or nothing, for {@link keptText}. Where storage is blocked or full, nothing is kept. */
-export function keepText(name: string, text: string | undefined): void {
+/** Returns the text that this visit kept under `name` before a reload, or before the reader left and pressed Back. */
+export function keptText(name: string): string | undefined {
+  const [, address = '', text] = /^(.*)\n([^]*)$/.exec(read(name)) ?? [];
+  // Back may lead to another link than the last; a reload never does, though the address may have changed on the way.
+  const isSameLink = navigationType() === 'reload' || withoutAnchor(address) === withoutAnchor(location.href);
+  return isFromThisVisit(name) && isSameLink ? text : undefined;
+}
+
+/** Deletes a kept text, whichever visit it came from. */
+export function forgetText(name: string): void {
   try {
     sessionStorage.removeItem(name);
-    if (text !== undefined) sessionStorage.setItem(name, `${window.location.href}\n${text}`);
+    sessionStorage.removeItem(`${name}-visit`);
   } catch {
-    // The page cannot tell: the reader has left it.
+    // Storage is blocked, so there is nothing to delete.
   }
+}
+
+function keepText(name: string, text: string | undefined): void {
+  // A visit with nothing to keep leaves an earlier visit's text for Back.
+  if (text !== undefined || isFromThisVisit(name)) forgetText(name);
+  if (text === undefined) return;
+  try {
+    sessionStorage.setItem(`${name}-visit`, visitId());
+    sessionStorage.setItem(name, `${location.href}\n${text}`);
+  } catch {
+    // The page cannot say so, because the reader has left it.
+  }
+}
+
+/**
+ * Keeps a text for {@link keptText} whenever the page is left or hidden, because a phone can discard a background tab
+ * without `pagehide`. Nothing is kept if storage is blocked or full.
+ * @param getText returns undefined if there is nothing to keep
+ * @returns a function that stops this
+ */
+export function keepOnLeave(name: string, getText: () => string | undefined): () => void {
+  const listeners = new AbortController();
+  const { signal } = listeners;
+  const keep = (): void => keepText(name, getText());
+  window.addEventListener('pagehide', keep, { signal });
+  document.addEventListener('visibilitychange', keep, { signal });
+  // Following an anchor adds a history entry without a state.
+  window.addEventListener('hashchange', markHistoryEntry, { signal });
+  markHistoryEntry();
+  return () => listeners.abort();
 }

@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { isLinkText } from '#lib/link-envelope.ts';
-import { keepText, keptText } from '#ui/kept-text.ts';
+import { keepOnLeave, keptText } from '#ui/kept-text.ts';
 import { checkSize, fromFragment, readTextFile, type InspectionInput } from '#engine/diagnosis/index.ts';
 
 const STORAGE_KEY = 'inspected';
@@ -66,16 +66,15 @@ export function useInput(): InputState {
 }
 
 function useSavedInput(input: PageInput, restore: (input: PageInput) => void): void {
-  const save = useEffectEvent(() => {
+  const getText = useEffectEvent(() => {
     // A link’s text would come back as the reader’s own, and its connection would then be trusted.
-    if (input.source !== 'link')
-      keepText(STORAGE_KEY, input.text === '' ? undefined : `${input.pastedAt} ${input.text}`);
+    if (input.source === 'link') return keptText(STORAGE_KEY);
+    return input.text === '' ? undefined : `${input.pastedAt} ${input.text}`;
   });
   useEffect(() => {
     const [, pastedAt, text] = /^(\d+) ([^]*)$/.exec(keptText(STORAGE_KEY) ?? '') ?? [];
     if (text !== undefined && !isLinkText(location.hash.slice(1)))
       restore({ text, pastedAt: Number(pastedAt), source: 'restored' });
-    window.addEventListener('pagehide', save);
-    return () => window.removeEventListener('pagehide', save);
+    return keepOnLeave(STORAGE_KEY, () => getText());
   }, [restore]);
 }

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { encodeSession } from '#engine/replay/index.ts';
-import { keepText, keptText } from '#ui/kept-text.ts';
+import { keepOnLeave, keptText } from '#ui/kept-text.ts';
 import { EXAMPLE } from './example.ts';
 import { decodeSession, linkOf } from '#workbench/prompt/link.ts';
 import type { CliSession } from '#workbench/prompt/session.ts';
@@ -57,13 +57,11 @@ export function useAddress(session: CliSession, link: string | undefined, isChan
   }, [session]);
 
   useEffect(() => {
-    const keep = (): void => {
+    return keepOnLeave(STORAGE_KEY, () => {
       const current = session.link();
       const isInUrl = current === encodeSession(decodeSession(linkInUrl()).log ?? EXAMPLE);
-      keepText(STORAGE_KEY, restoring.current ?? (isInUrl ? undefined : current));
-    };
-    window.addEventListener('pagehide', keep);
-    return () => window.removeEventListener('pagehide', keep);
+      return restoring.current ?? (isInUrl ? undefined : current);
+    });
   }, [session]);
 
   useEffect(() => {

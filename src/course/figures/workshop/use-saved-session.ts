@@ -1,5 +1,5 @@
 import type { StatesDetail } from '#ui/figure/index.ts';
-import { keepText, keptText } from '#ui/kept-text.ts';
+import { keepOnLeave, keptText } from '#ui/kept-text.ts';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { workshop } from './scenario.ts';
 
@@ -21,15 +21,14 @@ export function useSavedSession(open: (link: string) => void, taskState: string)
     // Deferred until the card has opened the URL's state, which a saved one overrides, and has read the reader's progress.
     const timer = setTimeout(() => restore());
 
-    const save = (): void => {
+    const stopKeeping = keepOnLeave(workshop.id, () => {
       const states: StatesDetail = new URLSearchParams();
       document.dispatchEvent(new CustomEvent('name-states', { detail: states }));
-      keepText(workshop.id, states.get(workshop.id) ?? undefined);
-    };
-    window.addEventListener('pagehide', save);
+      return states.get(workshop.id) ?? undefined;
+    });
     return () => {
       clearTimeout(timer);
-      window.removeEventListener('pagehide', save);
+      stopKeeping();
     };
   }, []);
   return isReady;

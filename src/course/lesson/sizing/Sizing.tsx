@@ -1,5 +1,5 @@
 import { Field } from '#ui/controls/index.ts';
-import { keepText, keptText } from '#ui/kept-text.ts';
+import { keepOnLeave, keptText } from '#ui/kept-text.ts';
 import { useHydrated } from '#ui/use-page.ts';
 import { useEffect, useId, useMemo, useState, type ReactNode } from 'react';
 import { CliffChart } from './CliffChart.tsx';
@@ -20,7 +20,8 @@ function readKept(): Texts {
     : OPENING;
 }
 
-const keep = (texts: Texts): void => keepText(KEPT_NAME, FIELD_NAMES.map((name) => texts[name]).join('\n'));
+const toKept = (texts: Texts): string | undefined =>
+  texts === OPENING ? undefined : FIELD_NAMES.map((name) => texts[name]).join('\n');
 
 interface AmountProps {
   readonly name: FieldName;
@@ -63,18 +64,7 @@ export default function Sizing(): ReactNode {
   const [spoken, setSpoken] = useState<{ readonly texts: Texts; readonly words: string }>();
   const { headline, details, answer, isBehind } = useMemo(() => estimate(texts), [texts]);
 
-  function change(next: Texts): void {
-    setEdited(next);
-    keep(next);
-  }
-
-  useEffect(() => {
-    if (texts === OPENING) return;
-    // The text is kept with the page's address, which a link to a figure's state may have changed since.
-    const save = (): void => keep(texts);
-    window.addEventListener('pagehide', save);
-    return () => window.removeEventListener('pagehide', save);
-  }, [texts]);
+  useEffect(() => keepOnLeave(KEPT_NAME, () => toKept(texts)), [texts]);
 
   useEffect(() => {
     if (texts === kept) return;
@@ -91,7 +81,7 @@ export default function Sizing(): ReactNode {
     <div className="sizing" data-sizing role="group" aria-label="Capacity calculator">
       <div className="sizing-fields">
         {FIELD_NAMES.map((name) => (
-          <Amount key={name} name={name} texts={texts} onChange={(text) => change({ ...texts, [name]: text })} />
+          <Amount key={name} name={name} texts={texts} onChange={(text) => setEdited({ ...texts, [name]: text })} />
         ))}
       </div>
       <div className="sizing-answer">

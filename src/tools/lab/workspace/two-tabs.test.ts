@@ -42,6 +42,7 @@ class Tab {
   load(): void {
     this.window = new EventTarget();
     vi.stubGlobal('window', this.window);
+    vi.stubGlobal('document', new EventTarget());
     this.session = this.isLab ? new this.modules.Workspace() : new this.modules.FileDraft('build', STARTER);
     if (this.isLab) this.session.connect();
     else this.session.subscribe(() => {});
@@ -168,6 +169,7 @@ test.each([
   'code saved in %s stays reachable until the reader deletes it',
   (_, isLab) => {
     vi.stubGlobal('location', new URL('https://example.com/lab/'));
+    vi.stubGlobal('history', { replaceState() {} });
     fc.assert(
       fc.property(steps, (actions) => {
         const model = new Model(isLab);

@@ -34,8 +34,9 @@ const storedSources = (): string[] =>
 beforeEach(() => {
   vi.stubGlobal('localStorage', createStorage());
   vi.stubGlobal('window', new EventTarget());
+  vi.stubGlobal('document', new EventTarget());
   vi.stubGlobal('history', {
-    replaceState: (_state: unknown, _title: string, url: string) =>
+    replaceState: (_state: unknown, _title: string, url = location.href) =>
       vi.stubGlobal('location', new URL(url, location.href)),
   });
 });

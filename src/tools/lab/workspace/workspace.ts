@@ -1,4 +1,4 @@
-import { keepText, keptText } from '#ui/kept-text.ts';
+import { keepOnLeave, keptText } from '#ui/kept-text.ts';
 import type { EditDetails } from '#workbench/drafts/removal-tracker.ts';
 import { DraftSession, type Notice, type OpenProgram } from '#workbench/drafts/session.ts';
 import { findLastDraft, listDrafts, saveDraft, type Draft } from '#workbench/drafts/store.ts';
@@ -32,7 +32,10 @@ export class Workspace extends DraftSession<WorkspaceState> {
     const { signal } = listeners;
     window.addEventListener('hashchange', () => this.#openLink(), { signal });
     // After a reload, each browser tab returns to its own draft.
-    window.addEventListener('pagehide', () => keepText(SESSION_KEY, this.getState().draft?.key), { signal });
+    signal.addEventListener(
+      'abort',
+      keepOnLeave(SESSION_KEY, () => this.getState().draft?.key),
+    );
     this.watchStorage(signal);
     const draft = listDrafts().find(({ key }) => key === keptText(SESSION_KEY)) ?? findLastDraft();
     if (draft) this.show({ ...draft, draft });
