@@ -44,8 +44,10 @@ export { ABORTED_EXEC } from './pitfalls/watch.ts';
 export { decodePriority } from './rules/score-formats.ts';
 export { TROUBLES } from './rules/troubles.ts';
 export type { Vital } from './verdict/vitals.ts';
+export { hasCredential, SECRET } from './share/credentials.ts';
 export type { ShareRequest } from './share/index.ts';
 export { fromFragment } from './share/link.ts';
+export { sequentialAliases } from './share/redact/aliases.ts';
 export { quotePath, splitConnection, type Client } from './shell-command.ts';
 export {
   buildSnapshotCommand,

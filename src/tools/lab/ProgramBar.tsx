@@ -1,13 +1,9 @@
 import { useState, type ReactNode } from 'react';
-import { CopyText } from '#ui/controls/CopyText.tsx';
-import { Button, Field, Menu } from '#ui/controls/index.ts';
-import { download } from '#ui/download.ts';
-import { fetchCode } from '#ui/fetch-code.ts';
+import { Button, Field } from '#ui/controls/index.ts';
 import { useHydrated } from '#ui/use-page.ts';
 import { DraftPicker } from '#workbench/drafts/DraftControls.tsx';
-import type { ProgramFile } from '#engine/runtime/index.ts';
-import { encodeLink } from './share/link.ts';
 import { SCENARIOS } from './share/scenarios.ts';
+import { ShareMenu } from './share/ShareMenu.tsx';
 import type { WorkspaceState } from './workspace/state.ts';
 import type { Workspace } from './workspace/workspace.ts';
 import { OpenFile } from '#workbench/editor/OpenFile.tsx';
@@ -26,12 +22,6 @@ export function ProgramBar({ workspace, state, examples }: ProgramBarProps): Rea
   const { spec, example } = state;
   const isHydrated = useHydrated();
   const [showsDrafts, setShowsDrafts] = useState(false);
-
-  function createLink(): Promise<string> {
-    const link = encodeLink(spec).then((text) => `${location.origin}${location.pathname}#${text}`);
-    link.catch(workspace.reportError);
-    return link;
-  }
 
   return (
     <div className="lab-program-bar">
@@ -61,17 +51,7 @@ export function ProgramBar({ workspace, state, examples }: ProgramBarProps): Rea
         </select>
       </Field>
       <OpenFile multiple onOpen={(files) => workspace.openFiles(files)} />
-      <Menu label="Share">
-        <CopyText what="link" text={createLink} />
-        {spec.files.map((file) => (
-          <Button key={file.name} onClick={(event) => downloadFile(file, spec.files, event.currentTarget)}>
-            Download {file.name}
-          </Button>
-        ))}
-        <p className="control-label">
-          To use a real Redis server, install bullmq and ioredis, then start each downloaded file with Node.
-        </p>
-      </Menu>
+      <ShareMenu spec={spec} onError={workspace.reportError} />
       <Button data-quiet data-early-press aria-expanded={showsDrafts} onClick={() => setShowsDrafts(!showsDrafts)}>
         Drafts
       </Button>
@@ -82,16 +62,5 @@ export function ProgramBar({ workspace, state, examples }: ProgramBarProps): Rea
         </div>
       )}
     </div>
-  );
-}
-
-function downloadFile(file: ProgramFile, tabs: readonly ProgramFile[], button: Element): void {
-  void fetchCode(
-    button,
-    () => import('#workbench/program/node-file.ts'),
-    ({ toNodeFile }) => {
-      const { name, source } = toNodeFile(file, tabs);
-      download(name, source, 'application/octet-stream');
-    },
   );
 }

@@ -3,11 +3,12 @@ import { Button } from './buttons.tsx';
 
 interface MenuProps {
   readonly label: string;
+  readonly onOpen?: () => void;
   readonly children: ReactNode;
 }
 
 /** A button that opens a panel under the nearest positioned ancestor. Escape, or moving elsewhere, closes it. */
-export function Menu({ label, children }: MenuProps): ReactNode {
+export function Menu({ label, onOpen, children }: MenuProps): ReactNode {
   const [isOpen, setOpen] = useState(false);
   const button = useRef<HTMLButtonElement>(null);
   const panelId = useId();
@@ -38,7 +39,10 @@ export function Menu({ label, children }: MenuProps): ReactNode {
         data-early-press
         aria-expanded={isOpen}
         aria-controls={panelId}
-        onClick={() => setOpen(!isOpen)}
+        onClick={() => {
+          if (!isOpen) onOpen?.();
+          setOpen(!isOpen);
+        }}
       >
         {label}
       </Button>

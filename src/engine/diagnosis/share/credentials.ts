@@ -9,7 +9,8 @@ import { rebuildInput } from './rebuild/index.ts';
 import { REMOVED } from './rebuild/policy.ts';
 import { sequentialAliases } from './redact/aliases.ts';
 
-const SECRET =
+/** A pattern for the words that end a secret's name. */
+export const SECRET =
   'pass(?:word|wd|phrase)?|pwd|secret|token|auth|authorization|credentials?|cookies?|jwt|(?:api|access|account|private|secret)[ _-]?key';
 const CONNECTION = 'connection|redis(?:Options|Opts)?|sentinels|tls';
 const SECRET_NAME = new RegExp(`(?:${SECRET})$|^(?:${CONNECTION})$`, 'i');
@@ -69,7 +70,8 @@ function listsCredentials({ command, content }: PastedReply): boolean {
   return !command && words.some((word) => login.test(word));
 }
 
-function hasCredential(text: string): boolean {
+/** Whether a text appears to hold a login, a secret's name with its value, or a URL that grants access. */
+export function hasCredential(text: string): boolean {
   // An unescaped password can contain anything, so any @ after a scheme counts.
   const scheme = text.search(/:\\*\/\\*\//);
   return (scheme !== -1 && text.includes('@', scheme)) || CREDENTIAL.test(text) || /\bAUTH2? \S/.test(text);

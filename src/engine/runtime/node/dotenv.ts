@@ -33,13 +33,28 @@ function refuse(feature: string): never {
   );
 }
 
-function parse(source: unknown): Variables {
-  const entries = [...String(source).replaceAll(/\r\n?/g, '\n').matchAll(ASSIGNMENT)].map(([, name, raw = '']) => {
-    const value = raw.trim().replace(/^(["'`])([^]*)\1$/, '$2');
-    return [name, raw.trim().startsWith('"') ? value.replaceAll('\\n', '\n').replaceAll('\\r', '\r') : value];
-  });
-  return Object.fromEntries(entries);
+export interface Assignment {
+  readonly name: string;
+  readonly value: string;
+  /** The assignment as it was written, without its comment. */
+  readonly text: string;
+  /** What follows a `#` that touches the value. It is a comment, but was probably meant as part of the value. */
+  readonly cutOff: string;
 }
+
+/** Reads a settings file as dotenv does, but keeps repeated names. */
+export function listAssignments(source: string): Assignment[] {
+  return [...source.replaceAll(/\r\n?/g, '\n').matchAll(ASSIGNMENT)].map((match) => {
+    const [text, name = '', raw = ''] = match;
+    const unquoted = raw.trim().replace(/^(["'`])([^]*)\1$/, '$2');
+    const value = raw.trim().startsWith('"') ? unquoted.replaceAll('\\n', '\n').replaceAll('\\r', '\r') : unquoted;
+    const cutOff = /^(?:#\S*)?/.exec(/\s$/.test(raw) ? '' : match.input.slice(match.index + text.length))![0];
+    return { name, value, text: text.trim(), cutOff };
+  });
+}
+
+const parse = (source: unknown): Variables =>
+  Object.fromEntries(listAssignments(String(source)).map(({ name, value }) => [name, value]));
 
 /** The `dotenv` package, which reads tabs. As in Node, a missing file is returned as an error. Unsupported features throw. */
 export function createDotenv(files: readonly ProgramFile[], env: Variables): Dotenv {

@@ -4,7 +4,10 @@ import { validateSpec, type RunSpec } from '#engine/runtime/index.ts';
 
 const TOO_LONG = `links are limited to ${MAX_LINK.toLocaleString('en')} characters`;
 
-/** Rejects with a message for the reader if the run is invalid or does not fit in a link. */
+/**
+ * Encodes the files as they are, so pass them through `prepareFiles` first. Rejects with a message for the reader if the
+ * run is invalid or does not fit in a link.
+ */
 export async function encodeLink(spec: RunSpec): Promise<string> {
   const link = wrapLink([await deflateText(JSON.stringify(validateSpec(spec)))]);
   if (link.length > MAX_LINK) throw new Error(`This program is too long: ${TOO_LONG}. Download the files instead.`);

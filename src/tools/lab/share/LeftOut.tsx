@@ -1,0 +1,18 @@
+import type { ReactNode } from 'react';
+import { Prose } from '#ui/Prose.tsx';
+import type { Omission } from './prepare-files.ts';
+
+/** Says what a link to a program leaves out, and that it includes everything else. */
+export function LeftOut({ omissions }: { readonly omissions: readonly Omission[] }): ReactNode {
+  if (omissions.length === 0) return <p>The link includes all of your code. No secrets were recognised in it.</p>;
+  return (
+    <p style={{ overflowWrap: 'anywhere' }}>
+      {omissions.map(({ file, what }, index) => (
+        <span key={file}>
+          From <code>{file}</code>, {index === 0 ? 'the link' : 'it'} leaves out <Prose text={what} />.{' '}
+        </span>
+      ))}
+      The rest of your code is included, so check it for other secrets.
+    </p>
+  );
+}
