@@ -203,6 +203,55 @@ test('going back from a lesson or a shared link restores the paste', async ({ pa
   await expect(page.getByRole('alert')).toHaveText(/^This link could not be read/);
 });
 
+test('restores each text that Clear, a sample or a file replaced, even after a reload', async ({ page }) => {
+  const restore = page.getByRole('button', { name: 'Restore text' });
+  await expect(restore).toBeDisabled();
+  await pasteText(page, waiting('first'));
+  for (const name of ['Clear', 'Starved jobs', 'One score', 'Clear']) await press(page, name);
+  await pasteText(page, waiting('second'));
+  await page
+    .getByLabel('Or open a file')
+    .setInputFiles({ name: 'reply.txt', mimeType: 'text/plain', buffer: Buffer.from(waiting('file')) });
+  await expect(headline(page)).toContainText('file is next');
+  await press(page, 'Clear');
+  await page.reload();
+  await expect(restore).toBeEnabled();
+  for (const id of ['file', 'second', 'first', 'file']) {
+    await restore.press('Enter');
+    await expect(headline(page)).toContainText(`${id} is next`);
+    await expect(restore).toBeFocused();
+  }
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('LRANGE');
+});
+
+test('restores a paste that a link replaced, but never the link’s text', async ({ page }) => {
+  await input(page).fill(waiting('theirs'));
+  const link = await copy(page, 'link');
+  await input(page).fill(waiting('mine'));
+  await page.goto(link);
+  await expect(headline(page)).toContainText('job-1 is next');
+  await page.reload();
+  await expect(headline(page)).toContainText('job-1 is next');
+  await press(page, 'Clear');
+  await press(page, 'Restore text');
+  await expect(input(page)).toHaveValue(waiting('mine'));
+  await expect(page.getByRole('button', { name: 'Restore text' })).toBeDisabled();
+});
+
+test('Ctrl+Z undoes a deletion, Clear and a sample', async ({ page }) => {
+  await pasteText(page, waiting('mine'));
+  await input(page).press('Control+A');
+  await input(page).press('Delete');
+  await input(page).press('Control+Z');
+  await expect(input(page)).toHaveValue(waiting('mine'));
+  for (const name of ['Clear', 'Starved jobs']) {
+    await press(page, name);
+    await expect(input(page)).not.toHaveValue(waiting('mine'));
+    await input(page).press('Control+z');
+    await expect(input(page)).toHaveValue(waiting('mine'));
+  }
+});
+
 test('keeps unrecognised text and names the line', async ({ page }) => {
   const junk = 'what is this?\nno idea at all';
   await input(page).fill(junk);
@@ -382,7 +431,7 @@ test('works by keyboard alone', async ({ page }) => {
   await input(page).focus();
   await page.keyboard.type('4294967297');
   await expect(headline(page)).toContainText('priority 1, arrival number 1');
-  for (const name of ['Or open a file', 'Clear', 'Starved jobs']) {
+  for (const name of ['Or open a file', 'Clear', 'Restore text', 'Starved jobs']) {
     await page.keyboard.press('Tab');
     await expect(page.getByRole('button', { name, exact: true })).toBeFocused();
   }

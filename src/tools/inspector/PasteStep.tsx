@@ -1,7 +1,8 @@
-import { useId, type ChangeEvent, type ClipboardEvent, type ReactNode } from 'react';
+import { useId, useRef, type ChangeEvent, type ClipboardEvent, type ReactNode } from 'react';
 import { delayedScore } from '#engine/queue/index.ts';
 import { Button, ButtonGroup } from '#ui/controls/index.ts';
 import { useHydrated } from '#ui/use-page.ts';
+import { useUndoGuard } from '#ui/use-undo-guard.ts';
 import type { Samples } from './samples.ts';
 import type { InputState } from './use-input.ts';
 
@@ -23,6 +24,8 @@ export function PasteStep({
   input: { text },
   refusal,
   setText,
+  replaceText,
+  restore,
   openFile,
   samples,
 }: InputState & { readonly samples: Samples }): ReactNode {
@@ -30,6 +33,8 @@ export function PasteStep({
   const fieldId = useId();
   const hintId = useId();
   const isPreview = needsPreview(text);
+  const field = useRef<HTMLTextAreaElement>(null);
+  useUndoGuard(field, restore);
 
   function edit({ currentTarget, nativeEvent }: ChangeEvent<HTMLTextAreaElement>): void {
     const { inputType = '', data } = nativeEvent as InputEvent;
@@ -46,7 +51,7 @@ export function PasteStep({
     const { value, selectionStart, selectionEnd } = event.currentTarget;
     const [before, after] = [value.slice(0, selectionStart), value.slice(selectionEnd)];
     // A preview has no meaningful caret, so append unless everything is selected.
-    setText(isPreview && before + after !== '' ? `${text}\n${pasted}` : before + pasted + after, 'pasted');
+    replaceText(isPreview && before + after !== '' ? `${text}\n${pasted}` : before + pasted + after, 'pasted');
   }
 
   function chooseFile({ currentTarget }: ChangeEvent<HTMLInputElement>): void {
@@ -62,6 +67,7 @@ export function PasteStep({
         <span className="inspector-step">2</span> <label htmlFor={fieldId}>Paste the output from your queue</label>
       </h2>
       <textarea
+        ref={field}
         id={fieldId}
         data-early-press
         value={isPreview ? text.slice(0, PREVIEW_LENGTH) : text}
@@ -89,8 +95,11 @@ export function PasteStep({
           Or open a file
           <input type="file" data-early-press disabled={!isHydrated} onChange={chooseFile} />
         </label>
-        <Button data-quiet onClick={() => setText('', 'typed')} disabled={text === '' && !refusal}>
+        <Button data-quiet onClick={() => replaceText('', 'typed')} disabled={text === '' && !refusal}>
           Clear
+        </Button>
+        <Button data-quiet onClick={restore} disabled={!restore}>
+          Restore text
         </Button>
         <p id={hintId} className="control-label">
           {isPreview
@@ -105,7 +114,7 @@ export function PasteStep({
               key={name}
               data-quiet
               data-early-press={text === '' || undefined}
-              onClick={() => setText(sample, 'sample')}
+              onClick={() => replaceText(sample, 'sample')}
             >
               {name}
             </Button>
@@ -113,7 +122,7 @@ export function PasteStep({
           <Button
             data-quiet
             data-early-press={text === '' || undefined}
-            onClick={() => setText(scoreDueSoon(), 'sample')}
+            onClick={() => replaceText(scoreDueSoon(), 'sample')}
           >
             One score
           </Button>

@@ -1,9 +1,9 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { isLinkText } from '#lib/link-envelope.ts';
-import { keepOnLeave, keptText } from '#ui/kept-text.ts';
+import { useReplacedTexts } from '#ui/use-replaced-texts.ts';
 import { checkSize, fromFragment, readTextFile, type InspectionInput } from '#engine/diagnosis/index.ts';
+import { useSavedInput, useSavedReplaced } from './use-saved-input.ts';
 
-const STORAGE_KEY = 'inspected';
 const BROKEN_LINK = 'This link could not be read because part of it is missing. Ask the sender to share it again.';
 
 export interface PageInput extends InspectionInput {
@@ -15,6 +15,10 @@ export interface InputState {
   /** Why the latest text, file or link was refused. The input is unchanged. */
   readonly refusal: string | undefined;
   readonly setText: (text: string, source: PageInput['source']) => void;
+  /** Like `setText`, but keeps the reader’s own text for `restore`. */
+  readonly replaceText: (text: string, source: PageInput['source']) => void;
+  /** Brings back a text that was replaced. Undefined if there is none. */
+  readonly restore: (() => void) | undefined;
   readonly openFile: (file: File) => Promise<void>;
 }
 
@@ -25,22 +29,31 @@ export function useInput(): InputState {
   const beforeLink = useRef(input);
   // Stops a slow file or link from replacing newer input.
   const latestRequest = useRef(0);
+  const isOwn = input.source !== 'sample' && input.source !== 'link';
+  const replaced = useReplacedTexts(isOwn ? input : undefined, ({ text, pastedAt }) =>
+    setText(text, 'restored', pastedAt),
+  );
 
-  function setText(text: string, source: PageInput['source']): void {
+  function setText(text: string, source: PageInput['source'], pastedAt = Date.now()): void {
     latestRequest.current += 1;
     const tooLarge = checkSize(text);
     setRefusal(tooLarge);
     if (tooLarge) return;
     // Otherwise a reload would bring back the link’s text.
     if (location.hash !== '') history.replaceState(history.state, '', location.pathname);
-    setInput({ text, pastedAt: Date.now(), source });
+    setInput({ text, pastedAt, source });
+  }
+
+  function replaceText(text: string, source: PageInput['source']): void {
+    if (!checkSize(text)) replaced.keep();
+    setText(text, source);
   }
 
   async function openFile(file: File): Promise<void> {
     const request = (latestRequest.current += 1);
     const text = await readTextFile(file).catch((error: Error) => error);
     if (request !== latestRequest.current) return;
-    if (typeof text === 'string') setText(text, 'pasted');
+    if (typeof text === 'string') replaceText(text, 'pasted');
     else setRefusal(text.message);
   }
 
@@ -51,8 +64,10 @@ export function useInput(): InputState {
     if (request !== latestRequest.current) return;
     setRefusal(!linked && isLinkText(fragment) ? BROKEN_LINK : undefined);
     if (input.source !== 'link') beforeLink.current = input;
-    if (linked) setInput({ text: linked.text, pastedAt: linked.at ?? Date.now(), source: 'link' });
-    else if (fragment === '' && input.source === 'link') setInput(beforeLink.current);
+    if (linked) {
+      replaced.keep();
+      setInput({ text: linked.text, pastedAt: linked.at ?? Date.now(), source: 'link' });
+    } else if (fragment === '' && input.source === 'link') setInput(beforeLink.current);
   });
   useEffect(() => {
     const listener = (): void => void openLink();
@@ -61,20 +76,8 @@ export function useInput(): InputState {
     return () => window.removeEventListener('hashchange', listener);
   }, []);
   useSavedInput(input, setInput);
+  useSavedReplaced(replaced.texts, replaced.setTexts);
 
-  return { input, refusal, setText, openFile };
-}
-
-function useSavedInput(input: PageInput, restore: (input: PageInput) => void): void {
-  const getText = useEffectEvent(() => {
-    // A link’s text would come back as the reader’s own, and its connection would then be trusted.
-    if (input.source === 'link') return keptText(STORAGE_KEY);
-    return input.text === '' ? undefined : `${input.pastedAt} ${input.text}`;
-  });
-  useEffect(() => {
-    const [, pastedAt, text] = /^(\d+) ([^]*)$/.exec(keptText(STORAGE_KEY) ?? '') ?? [];
-    if (text !== undefined && !isLinkText(location.hash.slice(1)))
-      restore({ text, pastedAt: Number(pastedAt), source: 'restored' });
-    return keepOnLeave(STORAGE_KEY, () => getText());
-  }, [restore]);
+  const restore = replaced.texts.length > 0 ? replaced.restore : undefined;
+  return { input, refusal, setText, replaceText, restore, openFile };
 }
