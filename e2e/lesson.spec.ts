@@ -85,6 +85,48 @@ test.describe('a block of commands', () => {
     expect(await output.innerText()).toBe(original);
   });
 
+  test('restores each edit that Reset replaced', async ({ page }) => {
+    const block = await openBlock(page, FIFO);
+    await block.getByRole('button', { name: 'Edit and run' }).click();
+    const editor = block.getByLabel('Commands, one per line');
+    const restore = block.getByRole('button', { name: 'Restore text' });
+    await expect(restore).toBeDisabled();
+    for (const text of ['ECHO first', 'ECHO second']) {
+      await editor.fill(text);
+      await block.getByRole('button', { name: 'Reset' }).dblclick();
+    }
+    for (const text of ['ECHO second', 'ECHO first', 'ECHO second']) {
+      await restore.press('Enter');
+      await expect(editor).toHaveValue(text);
+      await expect(block.locator('[aria-live]')).toContainText(text);
+      await expect(restore).toBeFocused();
+    }
+  });
+
+  test('undoes typing and then Reset with Ctrl+Z, without mixing the texts', async ({ page }) => {
+    const block = await openBlock(page, FIFO);
+    await block.getByRole('button', { name: 'Edit and run' }).click();
+    const editor = block.getByLabel('Commands, one per line');
+    const starter = await editor.inputValue();
+    const reset = block.getByRole('button', { name: 'Reset' });
+    await editor.press('Control+A');
+    await editor.pressSequentially('ECHO mine');
+    await reset.click();
+    await editor.press('?');
+    for (const text of [starter, 'ECHO mine', 'ECHO mine']) {
+      await editor.press('Control+z');
+      await expect(editor).toHaveValue(text);
+    }
+    await editor.press('Control+Shift+Z');
+    await expect(editor).toHaveValue('ECHO mine');
+
+    await editor.pressSequentially('!');
+    const edited = await editor.inputValue();
+    await reset.click();
+    await reset.press('Control+z');
+    await expect(editor).toHaveValue(edited);
+  });
+
   test('starts from an empty Redis at each run', async ({ page }) => {
     const block = await openBlock(page, FIFO);
     await block.getByRole('button', { name: 'Edit and run' }).click();

@@ -1,7 +1,9 @@
-import { useId, useState, type KeyboardEvent, type MouseEvent, type ReactNode } from 'react';
+import { useEffect, useId, useRef, useState, type KeyboardEvent, type MouseEvent, type ReactNode } from 'react';
 import { Button, Field } from '#ui/controls/index.ts';
 import { ToPlayground } from '#ui/controls/ToPlayground.tsx';
 import { fetchCode } from '#ui/fetch-code.ts';
+import { useReplacedTexts } from '#ui/use-replaced-texts.ts';
+import { useUndoGuard } from '#ui/use-undo-guard.ts';
 import { count } from '#lib/words.ts';
 import { Transcript } from './Transcript.tsx';
 import type { Answered } from './typed.ts';
@@ -30,6 +32,7 @@ export function RedisBlock({ lines: initialLines, setup }: Props): ReactNode {
   const [run, setRun] = useState({ code, lines: initialLines, turn: 0 });
   // Most readers never edit a block, so the full command set loads on demand.
   const [runner, setRunner] = useState<typeof import('./typed.ts')>();
+  const replaced = useReplacedTexts(draft === code ? undefined : { text: draft }, ({ text }) => runAgain(text));
 
   function toggleEditor({ currentTarget }: MouseEvent): void {
     setEditing(!editing);
@@ -39,6 +42,11 @@ export function RedisBlock({ lines: initialLines, setup }: Props): ReactNode {
   function runAgain(text: string): void {
     setDraft(text);
     setRun({ code: text, lines: runner!.runTyped(text, { before, now: Date.now }), turn: run.turn + 1 });
+  }
+
+  function reset(): void {
+    replaced.keep();
+    runAgain(code);
   }
 
   function runOnEnter(event: KeyboardEvent): void {
@@ -58,10 +66,13 @@ export function RedisBlock({ lines: initialLines, setup }: Props): ReactNode {
       <div id={editorId} className="redis-editor" hidden={!editing}>
         {editing && runner && (
           <>
-            <Editor text={draft} hintId={hintId} onChange={setDraft} onKeyDown={runOnEnter} />
+            <Editor text={draft} hintId={hintId} onChange={setDraft} onKeyDown={runOnEnter} onUndo={replaced.restore} />
             <div className="redis-actions">
               <Button onClick={() => runAgain(draft)}>Run</Button>
-              <Button onClick={() => runAgain(code)}>Reset</Button>
+              <Button onClick={reset}>Reset</Button>
+              <Button onClick={replaced.restore} disabled={replaced.texts.length === 0}>
+                Restore text
+              </Button>
               <span id={hintId} className="control-label">
                 {draft.length < MAX_CHARS
                   ? 'Press Ctrl + Enter to run.'
@@ -85,10 +96,15 @@ interface EditorProps {
   readonly hintId: string;
   readonly onChange: (text: string) => void;
   readonly onKeyDown: (event: KeyboardEvent) => void;
+  readonly onUndo: () => void;
 }
 
-function Editor({ text, hintId, onChange, onKeyDown }: EditorProps): ReactNode {
+function Editor({ text, hintId, onChange, onKeyDown, onUndo }: EditorProps): ReactNode {
   const [rows] = useState(() => Math.min(text.split('\n').length + 1, MAX_ROWS));
+  const field = useRef<HTMLTextAreaElement>(null);
+  useUndoGuard(field, onUndo);
+  // The reader asked for the editor, so that is where the keys go.
+  useEffect(() => field.current!.focus(), []);
   return (
     <Field label="Commands, one per line">
       <textarea
@@ -100,17 +116,12 @@ function Editor({ text, hintId, onChange, onKeyDown }: EditorProps): ReactNode {
         autoCapitalize="off"
         autoComplete="off"
         aria-describedby={hintId}
-        ref={focus}
+        ref={field}
         onChange={(event) => onChange(event.currentTarget.value)}
         onKeyDown={onKeyDown}
       />
     </Field>
   );
-}
-
-/** The reader asked for the editor, so that is where the keys go. */
-function focus(element: HTMLElement | null): void {
-  element?.focus();
 }
 
 function Setup({ lines }: Pick<Props, 'lines'>): ReactNode {
