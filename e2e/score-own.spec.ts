@@ -144,6 +144,32 @@ test('a link carries the settings, and a damaged one leaves the draft alone', as
   await expect(partOf(page, /1 to 20 /)).toBeVisible();
 });
 
+test('a link leaves out a login and an earlier formula’s constant, and gives the same verdict', async ({
+  page,
+  browser,
+}) => {
+  const constant = page.getByRole('textbox', { name: 'Value of ACME_STEP' });
+  await fieldOf(page).fill('priority * ACME_STEP + now');
+  await constant.fill('987654');
+  const recipient = await browser.newPage();
+  for (const [text, result] of [
+    ['priority * 1e13 + now # see redis://admin:hunter2@db', 'solved'],
+    ['new Redis("redis://admin:hunter2@db")', 'invalid'],
+  ] as const) {
+    await fieldOf(page).fill(text);
+    await expect(resultOf(page, result)).toBeVisible();
+    await page.getByRole('button', { name: 'Copy link' }).click();
+    const link = await page.evaluate(() => navigator.clipboard.readText());
+    expect(link).not.toMatch(/ACME|987654|admin|hunter2/);
+    await expect(fieldOf(page)).toHaveValue(text);
+    await recipient.goto(link);
+    await expect(resultOf(recipient, result)).toHaveText((await resultOf(page, result).textContent())!);
+  }
+  await recipient.close();
+  await fieldOf(page).fill('priority * ACME_STEP + now');
+  await expect(constant).toHaveValue('987654');
+});
+
 test('shows the order, the picture and the field together', async ({ page }) => {
   for (const size of [
     { width: 1366, height: 650 },

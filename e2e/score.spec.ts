@@ -206,6 +206,52 @@ test('opening and editing a link keeps the reader’s own formula', async ({ pag
   await expect(fieldOf(page)).toHaveValue('-arrival');
 });
 
+for (const tab of ['level-2', 'your-own']) {
+  test(`the keypad’s Clear keeps the formula of ${tab}, through a second press and a reload`, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    await page.goto(`/score/#${tab}`);
+    const clear = page.getByRole('button', { name: 'Clear', exact: true });
+    await fieldOf(page).fill('priority * 77');
+    await clear.dblclick();
+    await expect(fieldOf(page)).toHaveValue('');
+    await page.getByRole('button', { name: 'Undo' }).click();
+    await expect(fieldOf(page)).toHaveValue('priority * 77');
+    await clear.click();
+    await page.reload();
+    await expect(fieldOf(page)).toHaveValue('');
+    const label = await page.getByRole('option', { name: 'Your code' }).textContent();
+    await page.getByLabel('Your versions').selectOption({ label: label! });
+    await expect(fieldOf(page)).toHaveValue('priority * 77');
+  });
+}
+
+test('Ctrl+Z brings back a formula that Reset or pasted lines replaced', async ({ page }) => {
+  await page.goto('/score/');
+  await fieldOf(page).press('Control+A');
+  await fieldOf(page).pressSequentially('arrival * 2');
+  await page.getByRole('button', { name: 'Reset' }).click();
+  await fieldOf(page).press('Control+z');
+  await expect(fieldOf(page)).toHaveValue('arrival * 2');
+  await page.evaluate(() => navigator.clipboard.writeText('arrival\n+ 1'));
+  await fieldOf(page).press('Control+A');
+  await fieldOf(page).press('Control+V');
+  await expect(fieldOf(page)).toHaveValue('arrival + 1');
+  await fieldOf(page).press('Control+z');
+  await expect(fieldOf(page)).toHaveValue('arrival * 2');
+});
+
+test('a level’s link leaves out a URL’s login', async ({ page }) => {
+  await page.goto('/score/');
+  await write(page, 'redis://admin:hunter2@db', 'invalid');
+  await page.getByRole('button', { name: 'Copy link' }).click();
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  await expect(fieldOf(page)).toHaveValue(/hunter2/);
+  await page.evaluate(() => localStorage.clear());
+  await page.goto(link);
+  await page.reload();
+  await expect(fieldOf(page)).toHaveValue('redis://removed:removed@db');
+});
+
 test('formulas and solved levels survive export and import', async ({ page }) => {
   await page.goto('/score/');
   await write(page, 'arrival + 5', 'solved');

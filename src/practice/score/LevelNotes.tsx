@@ -1,4 +1,5 @@
 import { withBase } from '#lib/base-path.ts';
+import { replaceLogins } from '#lib/url-login.ts';
 import { code } from '#lib/words.ts';
 import { Button } from '#ui/controls/index.ts';
 import { Prose } from '#ui/Prose.tsx';
@@ -40,7 +41,7 @@ export function LevelNotes({ level, formula, isSolved }: LevelNotesProps): React
           </Fragment>
         ))}
       </dl>
-      <TextActions {...formula}>
+      <TextActions {...formula} linkText={replaceLogins(formula.text)}>
         <Button disabled={shown === hints.length} onClick={showHint}>
           Hint
         </Button>

@@ -92,10 +92,12 @@ export function LevelPanel({ level, linked, solved }: LevelPanelProps): ReactNod
         playback={playback}
         step={pops}
         text={formula.text}
-        onChange={(text) => {
+        onChange={(text, version) => {
           setTyped(text);
-          formula.edit(text);
+          if (version) formula.replace(text, version);
+          else formula.edit(text);
         }}
+        onUndo={formula.undo}
         variables={Object.keys(level.variables)}
         keys={level.keys}
         status={describe()}

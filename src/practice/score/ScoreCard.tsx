@@ -5,6 +5,7 @@ import { useKeptFocus } from '#ui/figure/use-kept-focus.ts';
 import type { Playback } from '#ui/figure/use-playback.ts';
 import { Prose } from '#ui/Prose.tsx';
 import { useHydrated } from '#ui/use-page.ts';
+import { useUndoGuard } from '#ui/use-undo-guard.ts';
 import { useId, useRef, type ReactNode, type SyntheticEvent } from 'react';
 import { flushSync } from 'react-dom';
 import { nameOf } from './drawing/Line.tsx';
@@ -38,7 +39,10 @@ interface ScoreCardProps {
   readonly playback: Playback<Picture>;
   readonly step: number;
   readonly text: string;
-  readonly onChange: (text: string) => void;
+  /** @param version a title for the new text, if the old one must be kept because the browser can't bring it back */
+  readonly onChange: (text: string, version?: string) => void;
+  /** Called when the browser has no more typing to undo. */
+  readonly onUndo: (() => void) | undefined;
   /** The variables and the other keys that can be tapped on a phone. */
   readonly variables: readonly string[];
   readonly keys?: readonly string[] | undefined;
@@ -70,6 +74,7 @@ export function ScoreCard(props: ScoreCardProps): ReactNode {
   const id = useId();
   const figure = useRef<HTMLElement>(null);
   const field = useRef<HTMLInputElement>(null);
+  useUndoGuard(field, props.onUndo);
   const isError = status.result === 'invalid' && !status.isQuiet && !status.isWarning;
   const isStale = status.result === 'invalid' && !status.isQuiet;
   const tone = status.isWarning ? 'warning' : status.result === 'solved' ? 'success' : 'lost';
@@ -82,12 +87,19 @@ export function ScoreCard(props: ScoreCardProps): ReactNode {
     return sentence ?? [status.heading, status.text, status.ending].join(' ');
   }
 
+  /** Applies an edit that the browser doesn't know about, and so can't undo. */
+  function apply(next: string, isReplaced: boolean): void {
+    if (next === text) return;
+    const version = next === '' ? 'After clear' : 'New formula';
+    flushSync(() => onChange(next, isReplaced && text !== '' ? version : undefined));
+  }
+
   function tap(key: string): void {
     const input = field.current!;
     const isEditing = document.activeElement === input;
     const [start, end] = isEditing ? [input.selectionStart!, input.selectionEnd!] : [text.length, text.length];
     const [before, after] = pressKey(text, start, end, key);
-    flushSync(() => onChange(before + after));
+    apply(before + after, key === CLEAR || end - start === text.length);
     if (isEditing) input.setSelectionRange(before.length, before.length);
     else input.scrollLeft = input.scrollWidth;
   }
@@ -97,11 +109,9 @@ export function ScoreCard(props: ScoreCardProps): ReactNode {
     if (!/[\n\r]/.test(inserted) || inserted.length > MAX_PASTE_LENGTH) return;
     event.preventDefault();
     const input = event.currentTarget;
-    const [before, after] = [
-      text.slice(0, input.selectionStart!) + joinLines(inserted),
-      text.slice(input.selectionEnd!),
-    ];
-    flushSync(() => onChange(before + after));
+    const [start, end] = [input.selectionStart!, input.selectionEnd!];
+    const [before, after] = [text.slice(0, start) + joinLines(inserted), text.slice(end)];
+    apply(before + after, start < end);
     input.setSelectionRange(before.length, before.length);
   }
 

@@ -6,6 +6,8 @@ import { encodeLink, linkTo, readFragment } from './link.ts';
 import type { FormulaText } from './use-formula-text.ts';
 
 interface TextActionsProps extends FormulaText {
+  /** The text without anything that a link must leave out. */
+  readonly linkText: string;
   /** Why the tab would refuse its own text from a link, if it would. */
   readonly textProblem?: string | undefined;
   /** More buttons for the same row. */
@@ -15,19 +17,19 @@ interface TextActionsProps extends FormulaText {
 /** Shares and resets a tab's text, and lists its saved versions. */
 export function TextActions({
   tab,
-  text,
+  linkText,
   source,
   closeLink,
   draft,
   textProblem,
   children,
 }: TextActionsProps): ReactNode {
-  const problem = textProblem ?? readFragment(encodeLink(tab, text))?.problem;
+  const problem = textProblem ?? readFragment(encodeLink(tab, linkText))?.problem;
   return (
     <>
       <div className="score-actions">
         {children}
-        {problem ? <Button disabled>Copy link</Button> : <CopyText what="link" text={() => linkTo(tab, text)} />}
+        {problem ? <Button disabled>Copy link</Button> : <CopyText what="link" text={() => linkTo(tab, linkText)} />}
         <Button
           disabled={source === 'opening'}
           onClick={

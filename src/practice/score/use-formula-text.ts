@@ -7,6 +7,10 @@ export interface FormulaText {
   readonly text: string;
   readonly source: 'opening' | 'link' | 'draft';
   readonly edit: (text: string) => void;
+  /** Like `edit`, but keeps the reader's own text as an earlier version. `title` names the new one. */
+  readonly replace: (text: string, title: string) => void;
+  /** Undoes the replacement that the notice describes, if there is one. */
+  readonly undo: (() => void) | undefined;
   /** Leaves a link's text for the reader's own. */
   readonly closeLink: () => void;
   readonly draft: OpenDraft;
@@ -36,5 +40,12 @@ export function useFormulaText(tab: string, opening: string, linked: string | un
   }
 
   const source = link === undefined ? (saved === undefined ? 'opening' : 'draft') : 'link';
-  return { tab, text: link ?? saved ?? opening, source, edit, closeLink, draft };
+
+  function replace(text: string, title: string): void {
+    if (source === 'draft') draft.store.add(title, { ...UNTOUCHED, source: text }, 'Replaced the formula.');
+    else edit(text);
+  }
+
+  const undo = source === 'link' ? undefined : draft.notice?.undo;
+  return { tab, text: link ?? saved ?? opening, source, edit, replace, undo, closeLink, draft };
 }

@@ -10,6 +10,7 @@ import { stageSample } from './check.ts';
 import { EXAMPLES, type Example } from './examples.ts';
 import { Coverage, DueTimeWarning, Remedy } from './Findings.tsx';
 import { ConstantField } from './InputFields.tsx';
+import { writeLinkText } from './link-text.ts';
 import './own.css';
 import {
   askQuestion,
@@ -41,6 +42,7 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
   const stored = useFormulaText(OWN_TAB, writeSaved(OPENING), linkProblem ? undefined : linked);
   const saved = useMemo(() => readSaved(stored.text), [stored.text]);
   const salvaged = useMemo(() => saved ?? salvageFormula(stored.text), [saved, stored.text]);
+  const linkText = useMemo(() => (saved ? writeLinkText(saved) : stored.text), [saved, stored.text]);
   const { text, settings, example, units } = salvaged ?? OPENING;
   const line = useMemo(() => parseLine(text), [text]);
   // Half-typed text keeps the last question and the last picture.
@@ -65,12 +67,17 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
   if (part !== undefined && part !== ORDER && !question.inputs.some(({ name }) => name === part)) setEditing(undefined);
   const isPending = checked?.formula !== line || checked.question !== question;
 
-  /** Saves an edit, unless it couldn't be read back. A damaged text is kept as an earlier version. */
-  function save(next: Saved): void {
+  /**
+   * Saves an edit, unless it couldn't be read back. A damaged text is kept as an earlier version.
+   * @param version starts a version with this title, so that the reader's own formula is kept too
+   */
+  function save(next: Saved, version?: string): void {
     const source = writeSaved(next);
     if (!readSaved(source)) return;
     const { store } = stored.draft;
-    if (saved) stored.edit(source);
+    const isExample = EXAMPLES.some((one) => writeSaved(toSaved(one)) === stored.text);
+    if (version && !isExample) stored.replace(source, version);
+    else if (saved) stored.edit(source);
     else store.add('Repaired', { ...store.starter, source }, 'Saved your edit.');
   }
 
@@ -85,11 +92,7 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
 
   /** Replaces the formula, and keeps the reader's own as an earlier version. */
   function replace(title: string, next: Saved): void {
-    const source = writeSaved(next);
-    const isOwn = stored.source === 'draft' && !EXAMPLES.some((one) => writeSaved(toSaved(one)) === stored.text);
-    const { store } = stored.draft;
-    if (isOwn) store.add(title, { ...store.starter, source }, 'Replaced the formula.');
-    else stored.edit(source);
+    save(next, title);
     setEditing(undefined);
     // On a phone, the examples are far below the picture.
     document.querySelector('.score-card > figcaption')!.scrollIntoView({ block: 'nearest' });
@@ -145,7 +148,8 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
         playback={playback}
         step={0}
         text={text}
-        onChange={(typed) => save({ text: typed, settings })}
+        onChange={(typed, version) => save({ text: typed, settings }, version)}
+        onUndo={stored.undo}
         variables={question.inputs.slice(0, MAX_VARIABLES).map(({ name }) => name)}
         status={status}
         isPending={isPending}
@@ -189,7 +193,7 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
           The line can be JavaScript, Python, Go, Java, Lua, PHP or Ruby, and it is never run. Each job is scored on its
           own, so this can’t check a formula that depends on earlier jobs, as level 7’s does.
         </p>
-        <TextActions {...stored} textProblem={findLinkProblem(stored.text)} />
+        <TextActions {...stored} linkText={linkText} textProblem={findLinkProblem(linkText)} />
       </div>
     </>
   );
