@@ -37,6 +37,9 @@ export function ShareMenu({ spec, onError }: ShareMenuProps): ReactNode {
   return (
     <Menu label="Share" onOpen={() => void prepare().catch(onError)}>
       <CopyText what="link" text={createLink} />
+      <div className="control-label" aria-live="polite">
+        {checked?.files === spec.files && <LeftOut omissions={checked.omissions} />}
+      </div>
       {spec.files.map((file) => (
         <Button key={file.name} onClick={(event) => downloadFile(file, spec.files, event.currentTarget)}>
           Download {file.name}
@@ -45,10 +48,6 @@ export function ShareMenu({ spec, onError }: ShareMenuProps): ReactNode {
       <p className="control-label">
         To use a real Redis server, install bullmq and ioredis, then start each downloaded file with Node.
       </p>
-      {/* This arrives after the menu opens, so it comes last and moves no button. */}
-      <div className="control-label" aria-live="polite">
-        {checked?.files === spec.files && <LeftOut omissions={checked.omissions} />}
-      </div>
     </Menu>
   );
 }
