@@ -2,8 +2,16 @@
 export { matchesGlob } from './arguments/glob.ts';
 export { Budget, BudgetSpent, BYTES_PER_UNIT } from './budget.ts';
 export { blockingCommands } from './commands/blocking.ts';
-export { fitsArity, type Command, type CommandTable, type Context } from './commands/command.ts';
-export { commands } from './commands/index.ts';
+export {
+  findByName,
+  fitsArity,
+  refusalOf,
+  type Callable,
+  type Command,
+  type CommandTable,
+  type Context,
+} from './commands/command.ts';
+export { commands, dataCommands } from './commands/index.ts';
 export { queueCommands } from './commands/queue.ts';
 export { isRedisCommand, REDIS_COMMANDS } from './commands/real-commands.ts';
 export { setCommands } from './commands/set.ts';
@@ -26,7 +34,7 @@ export { ErrorReply, integerReply, OK, pairs, scoredMembers, Status, type Reply,
 export { encodeCommand, ReplyDecoder } from './protocol/resp-client.ts';
 export { RequestParser } from './protocol/resp.ts';
 export { splitArgs } from './protocol/split-args.ts';
-export { typedLine, type TypedLine } from './protocol/typed-line.ts';
+export { isHelp, typedLine, type TypedLine } from './protocol/typed-line.ts';
 export { readAll } from './read-all.ts';
 export { Redis, type RedisOptions } from './redis.ts';
 export { channelCommands } from './server/channel-commands.ts';
@@ -34,8 +42,10 @@ export { connectionCommands } from './server/command-table.ts';
 export { configCommands } from './server/config-commands.ts';
 export type { Client, Connection } from './server/connection.ts';
 export type { ConnectionCommand, ConnectionCommandTable, ConnectionContext, Host } from './server/context.ts';
+export { isHttp } from './server/http.ts';
 export { RESP3 } from './server/resp3.ts';
 export { Server } from './server/server.ts';
+export { transactionCommands } from './server/transaction-commands.ts';
 export { Simulator, type Effect, type SimulatorOptions } from './simulator.ts';
 export { entriesOf, type Entry } from './structures/entries.ts';
 export { Hash } from './structures/hash.ts';

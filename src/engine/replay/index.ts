@@ -5,7 +5,7 @@ export { numbersIn, oneOf, whole, type Domain, type OneOf, type Whole } from './
 export { escapeBytes, unescapeBytes } from './escape.ts';
 export { decodeLog, encodeLog } from './figure-link.ts';
 export type { Exchange, Frame, Moment, TranscriptEntry } from './frame.ts';
-export { commonPrefix } from './history.ts';
+export { commonPrefix, historyOf, type History } from './history.ts';
 export { KeyView } from './key-view.ts';
 export { linkOfState, rebuild } from './rebuild.ts';
 export type { PlayerPosition } from './pauses.ts';
@@ -25,4 +25,6 @@ export type {
   Step,
 } from './scenario.ts';
 export { clockAction, commandAction, encodeSession, noteAction } from './session-link.ts';
+export { shareSession } from './share-session.ts';
+export { isShareable, LEFT_OUT } from './shareable.ts';
 export { TimeMachine, type View } from './time-machine.ts';

@@ -7,6 +7,7 @@ import {
   ErrorReply,
   formatCommand,
   grouped,
+  isHelp,
   isRedisCommand,
   Redis,
   REDIS_COMMANDS,
@@ -191,9 +192,6 @@ export class Cli {
     });
   }
 }
-
-/** Whether a command is redis-cli’s own question about commands. */
-export const isHelp = (name: string | undefined): boolean => /^(?:help|\?)$/i.test(name ?? '');
 
 /** A remark on a command that Redis has and the simulator has not, if this is one. */
 function missing(words: readonly string[], reply: Reply): string | undefined {

@@ -5,6 +5,7 @@ import {
   encodeSession,
   MAX_LINK,
   noteAction,
+  shareSession,
   unescapeBytes,
   type Action,
   type Decoded,
@@ -21,8 +22,9 @@ const LEGACY = { versions: ['1'], trailingData: /^[:*,+-]*/ };
 const TRAILING_COMMA_NOTE =
   'This link ends with a comma, which was read as part of the last command. If it does not belong there, remove it from the link.';
 
-/** Encodes a session, or returns undefined if it would exceed {@link MAX_LINK}. */
-export function linkOf(log: readonly Action[]): string | undefined {
+/** Encodes the part of a session that may be shared, or returns undefined if it would exceed {@link MAX_LINK}. */
+export function linkOf(typed: readonly Action[]): string | undefined {
+  const log = shareSession(typed);
   // Check a lower bound first, to avoid encoding a huge log.
   let length = 0;
   for (const { args } of log) {

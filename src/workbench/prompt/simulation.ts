@@ -1,7 +1,7 @@
 import type { Scripting } from '#engine/lua/index.ts';
-import { BudgetSpent } from '#engine/redis/index.ts';
+import { BudgetSpent, isHelp } from '#engine/redis/index.ts';
 import type { Action, Replayed } from '#engine/replay/index.ts';
-import { Cli, cliScript, isHelp, type Line } from './cli.ts';
+import { Cli, cliScript, type Line } from './cli.ts';
 import { pictureKeys, type KeysShown } from './pictures.ts';
 import { TracedScript, type ScriptView } from './traced-script.ts';
 

@@ -1,5 +1,5 @@
 import { Budget, BudgetSpent, Redis, shortReply, typedLine, type TypedLine } from '#engine/redis/index.ts';
-import { MAX_LINK, commandAction, encodeSession, linkOfState } from '#engine/replay/index.ts';
+import { MAX_LINK, commandAction, encodeSession, linkOfState, shareSession } from '#engine/replay/index.ts';
 
 /** A line that has run. */
 export interface Answered {
@@ -68,7 +68,7 @@ function replyTo(redis: Redis, words: readonly string[] | undefined): string | u
 /** The link text of a playground in which a block of commands has run; of too long a block, only what it left behind. */
 export function sessionOf(code: string, before = ''): string {
   const commands = typedLines(`${before}\n${code}`).flatMap(({ words }) => (words?.length ? [words] : []));
-  const link = encodeSession(commands.map(commandAction));
+  const link = encodeSession(shareSession(commands.map(commandAction)));
   if (link.length <= MAX_LINK) return link;
   const redis = new Redis();
   runOn(redis, code, before);

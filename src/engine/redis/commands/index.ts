@@ -6,15 +6,15 @@ import { infoCommands } from './info.ts';
 import { listPlace } from './list-place.ts';
 import { queueCommands } from './queue.ts';
 import { sampleCommands } from './sample.ts';
-import { serverCommands } from './server.ts';
+import { probeCommands, serverCommands } from './server.ts';
 import { setCommands } from './set.ts';
 import { sortedSetAlgebra } from './sorted-set-algebra.ts';
 import { streamCommands } from './stream.ts';
 import { stringPart } from './string-part.ts';
 import { walkCommands } from './walk.ts';
 
-/** Every command that needs nothing but the keyspace. */
-export const commands: CommandTable = {
+/** The commands that work on data. Links include their arguments. */
+export const dataCommands: CommandTable = {
   ...queueCommands,
   ...stringPart,
   ...floatCommands,
@@ -27,5 +27,7 @@ export const commands: CommandTable = {
   ...blockingCommands,
   ...expireCommands,
   ...serverCommands,
-  ...infoCommands,
 };
+
+/** Every command that needs nothing but the keyspace. */
+export const commands: CommandTable = { ...dataCommands, ...probeCommands, ...infoCommands };

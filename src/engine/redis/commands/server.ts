@@ -35,11 +35,15 @@ function flush(keyspaces: readonly Keyspace[], words: Words): Reply {
   return OK;
 }
 
-/** The server and its databases as a whole. */
-export const serverCommands: CommandTable = {
+/** Commands that only check that the server answers. */
+export const probeCommands: CommandTable = {
   ping: { arity: -1, run: ping },
   echo: { arity: 2, run: (_, [message = '']) => message },
   time: { arity: 1, run: time },
+};
+
+/** The server and its databases as a whole. */
+export const serverCommands: CommandTable = {
   select: { arity: 2, run: select },
   dbsize: { arity: 1, run: ({ db }) => db.size },
   // In a read-only script it counts as a write.

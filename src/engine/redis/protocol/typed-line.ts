@@ -22,3 +22,6 @@ export function typedLine(line: string): TypedLine {
   const command = COMMENT.exec(line)?.[1] ?? line;
   return { command, comment: line.slice(command.length), words: splitArgs(toBytes(command)) };
 }
+
+/** Whether a command is redis-cli’s own question about commands. */
+export const isHelp = (name: string | undefined): boolean => /^(?:help|\?)$/i.test(name ?? '');

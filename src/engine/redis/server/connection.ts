@@ -12,6 +12,7 @@ import {
   type ServerContext,
   type Transaction,
 } from './context.ts';
+import { isHttp } from './http.ts';
 import { RESP2 } from './protocol.ts';
 import { Subscriptions } from './subscriptions.ts';
 import { execAbortError } from './transaction-commands.ts';
@@ -26,8 +27,6 @@ export interface Client {
   readonly hangUp: () => void;
 }
 
-/** A web page can send HTTP to a local port. Like Redis, close the connection when that happens. */
-const HTTP = new Set(['post', 'host:']);
 /** The longest timer delay in ms (about 24 days). Longer timeouts never fire. */
 const MAX_TIMEOUT = 2 ** 31 - 1;
 const QUEUED = encodeReply(new Status('QUEUED'));
@@ -169,7 +168,7 @@ export class Connection implements ConnectionContext {
 
   #answer(words: readonly string[]): void {
     const name = words[0]?.toLowerCase() ?? '';
-    if (HTTP.has(name)) return this.close();
+    if (isHttp(name)) return this.close();
     this.#messages = '';
     const reply = runOn(this.server.redis.budget, words, () => this.#replyTo(words));
     if (reply !== undefined) this.client.send(reply + this.#messages);
