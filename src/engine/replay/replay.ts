@@ -2,10 +2,11 @@ import { AT_START } from './announcements.ts';
 import type { Frame, TranscriptEntry } from './frame.ts';
 import { Frames, type Shown } from './frames.ts';
 import { decodeLog, encodeLog } from './figure-link.ts';
+import { commonPrefix } from './history.ts';
 import { Openings } from './openings.ts';
 import { Pauses, type PlayerPosition } from './pauses.ts';
 import { linkOfState } from './rebuild.ts';
-import type { Pause } from './action.ts';
+import type { Action, Pause } from './action.ts';
 import type { ActionArgs, AnyScenario, Scenario } from './scenario.ts';
 import type { Replayed } from './replayable.ts';
 import type { Pending } from './task-queue.ts';
@@ -18,6 +19,10 @@ interface Playable<State> extends Shown<State> {
 
 /** A figure’s snapshot to render. */
 export type ReplayView<State> = View<Playable<State>>;
+
+function shared({ share }: AnyScenario, log: readonly Action[]): readonly Action[] {
+  return share ? log.map(share) : log;
+}
 
 /** The time machine of one figure. */
 export class Replay<State, Actions extends ActionArgs<Actions>> extends TimeMachine<Playable<State>> {
@@ -54,7 +59,7 @@ export class Replay<State, Actions extends ActionArgs<Actions>> extends TimeMach
           const continuous = (scenario as AnyScenario).actions[name]?.continuous ?? false;
           return continuous === 'per-target' ? args[0] === previous.args[0] : continuous;
         },
-        encode: (log) => openings.encode(pauses.asShown(log)),
+        encode: (log) => openings.encode(shared(scenario, pauses.asShown(log))),
         decode(link) {
           openings.chooseFor(link);
           return decodeLog(scenario, link);
@@ -100,16 +105,32 @@ export class Replay<State, Actions extends ActionArgs<Actions>> extends TimeMach
   };
 
   /** Link text that includes the opening, for a page that starts without it. */
-  readonly linkWithOpening = (): string => encodeLog([...this.#openings.current, ...this.#pauses.asShown(this.log())]);
+  readonly linkWithOpening = (): string =>
+    encodeLog([...this.#openings.current, ...shared(this.#scenario, this.#pauses.asShown(this.log()))]);
+
+  /** Link text with everything that the reader typed. It is for their own storage, and never for sharing. */
+  readonly privateLink = (): string => this.#openings.encode(this.#pauses.asShown(this.log()));
 
   /** The start and each applied step; with substeps, the current one and every command before it. */
   readonly transcript = (): readonly TranscriptEntry[] => {
     const { frame } = this.view();
     const { substeps } = this.#scenario;
     if (substeps) return [{ sentence: frame.sentence, exchanges: substeps.sent(frame.state) }];
-    this.#catchUp();
-    return this.#frames.transcript.slice(this.#scenario.finish ? 0 : this.#openings.current.length);
+    return this.#sharedFrames().transcript.slice(this.#scenario.finish ? 0 : this.#openings.current.length);
   };
+
+  /** The frames that a recipient of the link gets. A reply can repeat its command, so a changed log is replayed. */
+  #sharedFrames(): Frames<State, Actions> {
+    const typed = this.#pauses.resumable(this.log());
+    const log = shared(this.#scenario, typed);
+    if (commonPrefix(log, typed) === log.length) {
+      this.#catchUp();
+      return this.#frames;
+    }
+    const frames = new Frames(this.#scenario);
+    frames.replaySync([...this.#openings.current, ...log]);
+    return frames;
+  }
 
   /** A refused action may have left the simulator behind the view. */
   #catchUp(): void {

@@ -1,5 +1,5 @@
 import type { Budget, CommandTable, Send } from '#engine/redis/index.ts';
-import type { Arg } from './action.ts';
+import type { Action, Arg } from './action.ts';
 import type { Domain } from './domain.ts';
 import type { Exchange, Frame } from './frame.ts';
 import type { Substeps } from './stepping.ts';
@@ -110,6 +110,8 @@ export interface Scenario<State, Actions extends ActionArgs<Actions>> {
    * @param time where the playhead had got to, which may be between two moments. A link can make it too large.
    */
   readonly interrupt?: (context: Pick<ActionContext<State>, 'state' | 'prepare'>, time: number) => State;
+  /** Replaces an action that holds typed text which others mustn't see. The replacement must leave the same keys. */
+  readonly share?: (action: Action) => Action;
   /** Easiest first. */
   readonly goals?: readonly Goal<State>[];
   /** The names of the goals, separated by spaces, for the embed and any page that doesn't choose. Defaults to all. */

@@ -34,9 +34,9 @@ function headingOf(task: (typeof GOALS)[number]): string {
 }
 
 /** The current task with its hints, what the last one showed, or the ending of a round. */
-export function TaskPanel({ frame, challenges, open, onShow }: TasksProps<WorkshopState>): ReactNode {
+export function TaskPanel({ frame, challenges, open, privateLink, onShow }: TasksProps<WorkshopState>): ReactNode {
   const { all, current, needsReset, justCompleted, isLanding } = challenges;
-  const isReady = useSavedSession(open, startingState(current));
+  const isReady = useSavedSession({ open, privateLink }, startingState(current));
   const [hasStartedBonus, setStartedBonus] = useState(false);
   const [hint, setHint] = useState({ task: '', index: 0 });
   const [dismissed, setDismissed] = useState<string>();

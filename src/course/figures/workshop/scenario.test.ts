@@ -115,3 +115,14 @@ test.each(['finish', 'fail'])('shows the empty active list when there is no job 
   expect(sentence).toBe('No job is active.');
   expect(exchanges).toMatchObject([{ command: ['LLEN', MAIL.active], reply: 0 }]);
 });
+
+test.each(['AUTH hunter2', 'hunter2', 'set PASSWORD=hunter2', 'AUTH "hunter2'])('shares nothing of %s', (line) => {
+  const replay = new Replay(workshop);
+  for (const command of ['LPUSH emq:mail:wait a', line, 'ZADD mistake']) replay.act('command', command);
+  const shared = [replay.link(), replay.linkWithOpening(), replay.session(), JSON.stringify(replay.transcript())];
+  expect(shared.join()).not.toContain('hunter2');
+  expect(replay.transcript()[2]!.sentence).toContain('left out');
+  expect(replay.link()).toContain('ZADD_20mistake');
+  expect(after(replay.link()).keys.list(MAIL.wait)).toEqual(['a']);
+  expect(replay.privateLink()).toContain('hunter2');
+});

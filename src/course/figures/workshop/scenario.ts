@@ -17,8 +17,18 @@ import {
   takeJob,
   upsertScheduler,
 } from '#engine/queue/index.ts';
-import { ErrorReply, scoredMembers, splitArgs, toBytes, type Send } from '#engine/redis/index.ts';
-import { oneOf, whole, type ActionContext, type Arg, type Result, type Scenario } from '#engine/replay/index.ts';
+import { ErrorReply, queueCommands, scoredMembers, splitArgs, toBytes, type Send } from '#engine/redis/index.ts';
+import {
+  isShareable,
+  LEFT_OUT,
+  oneOf,
+  whole,
+  type Action,
+  type ActionContext,
+  type Arg,
+  type Result,
+  type Scenario,
+} from '#engine/replay/index.ts';
 import { code, count } from '#lib/words.ts';
 import { hiding } from '../shared/scenarios/hiding.ts';
 import { slotOf } from '../shared/data/hours.ts';
@@ -214,6 +224,7 @@ function promoteRank(context: Context, rank: number): Outcome {
 }
 
 function command({ send, state }: Context, line: string): Outcome {
+  if (line === LEFT_OUT) return { state, sentence: 'A line was left out here: only commands on data are shared.' };
   const words = splitArgs(toBytes(line));
   if (!words) return { state, sentence: 'That command has an unclosed quote.' };
   if (words.length === 0) return { state, sentence: 'Type a command, such as `ZRANGE`.' };
@@ -224,6 +235,12 @@ function command({ send, state }: Context, line: string): Outcome {
     state: { ...state, added: undefined, upserts: state.upserts + Number(isUpsert) },
     sentence: `Redis ${isRefused ? 'rejected' : 'ran'} your command. Its reply is below.`,
   };
+}
+
+function share(action: Action): Action {
+  if (action.name !== 'command') return action;
+  const words = splitArgs(toBytes(String(action.args[0])));
+  return words && (words.length === 0 || isShareable(words, queueCommands)) ? action : { ...action, args: [LEFT_OUT] };
 }
 
 const nameOf = (id: string): string => code(displayName(id));
@@ -303,5 +320,6 @@ export const workshop: Scenario<WorkshopState, WorkshopActions> = {
       run: command,
     },
   },
+  share,
   goals: GOALS,
 };

@@ -1,4 +1,4 @@
-import type { StatesDetail } from '#ui/figure/index.ts';
+import type { TasksProps } from '#ui/figure/index.ts';
 import { keepOnLeave, keptText } from '#ui/kept-text.ts';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { workshop } from './scenario.ts';
@@ -9,7 +9,10 @@ import { workshop } from './scenario.ts';
  * @param taskState the link text of that queue
  * @returns whether the queue is ready
  */
-export function useSavedSession(open: (link: string) => void, taskState: string): boolean {
+export function useSavedSession(
+  { open, privateLink }: Pick<TasksProps<unknown>, 'open' | 'privateLink'>,
+  taskState: string,
+): boolean {
   const [isReady, setReady] = useState(false);
   const restore = useEffectEvent(() => {
     const isLinked = new URLSearchParams(window.location.search).has(workshop.id);
@@ -21,15 +24,11 @@ export function useSavedSession(open: (link: string) => void, taskState: string)
     // Deferred until the card has opened the URL's state, which a saved one overrides, and has read the reader's progress.
     const timer = setTimeout(() => restore());
 
-    const stopKeeping = keepOnLeave(workshop.id, () => {
-      const states: StatesDetail = new URLSearchParams();
-      document.dispatchEvent(new CustomEvent('name-states', { detail: states }));
-      return states.get(workshop.id) ?? undefined;
-    });
+    const stopKeeping = keepOnLeave(workshop.id, () => privateLink() || undefined);
     return () => {
       clearTimeout(timer);
       stopKeeping();
     };
-  }, []);
+  }, [privateLink]);
   return isReady;
 }
