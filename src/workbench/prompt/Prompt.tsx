@@ -75,7 +75,6 @@ export function Prompt(props: PromptProps): ReactNode {
 
   function change(text: string): void {
     setDraft(text);
-    earlier.leave();
     setProblem({});
     setTabLeaves(false);
     setSpoken('');
@@ -104,6 +103,8 @@ export function Prompt(props: PromptProps): ReactNode {
     if (!text.includes('\n') && text.length <= MAX_CHARS) return;
     event.preventDefault();
     const { selectionStart, selectionEnd } = event.currentTarget;
+    // The paste may replace the line, or turn it into something that is skipped.
+    earlier.keep(draft);
     run(draft.slice(0, selectionStart) + text + draft.slice(selectionEnd));
   }
 

@@ -11,21 +11,26 @@ export class EarlierCommands {
   readonly #session: CliSession;
   /** What was run from here; the session has it only once it is done. */
   #asked: readonly string[] = [];
-  /** How many commands ago the one in the field was typed; 0: it is the reader's own. */
-  #ago = 0;
-  #own = '';
+  /** The earlier command that the field shows, perhaps edited. It is empty on the reader's new line. */
+  #recalled = '';
+  /** The text that the reader left in the field, by the command that it started from. */
+  readonly #unsent = new Map<string, string>();
 
   constructor(session: CliSession) {
     this.#session = session;
   }
 
+  /** Records commands that were run, and starts a new line. Unsent lines join the history, so that Up still finds them. */
   add(commands: readonly (readonly string[])[]): void {
-    this.#asked = [...this.#asked, ...asTyped(commands)].slice(-MAX_RECALLED);
+    this.#unsent.delete(this.#recalled);
+    this.#asked = [...this.#asked, ...this.#unsent.values(), ...asTyped(commands)].slice(-MAX_RECALLED);
+    this.#unsent.clear();
+    this.#recalled = '';
   }
 
-  /** Tells that the field holds the reader's own text again. */
-  leave(): void {
-    this.#ago = 0;
+  /** Adds a line that was never run as it is. The arrow keys can't move past several lines, so those are skipped. */
+  keep(line: string): void {
+    if (line.trim() !== '' && !line.includes('\n')) this.#asked = [...this.#asked, line];
   }
 
   /**
@@ -34,12 +39,16 @@ export class EarlierCommands {
    * @returns what is to be there; undefined where there is nothing further
    */
   move(steps: number, draft: string): string | undefined {
-    const typed = [...new Set([...commandsOf(this.#session), ...this.#asked].toReversed())];
-    const next = Math.min(Math.max(this.#ago + steps, 0), typed.length);
-    if (next === this.#ago) return undefined;
-    if (this.#ago === 0) this.#own = draft;
-    this.#ago = next;
-    return next === 0 ? this.#own : typed[next - 1];
+    const lines = ['', ...new Set([...commandsOf(this.#session), ...this.#asked].toReversed())];
+    // Clearing the session can remove the recalled command, and either key then leads to the new line.
+    const at = lines.indexOf(this.#recalled);
+    const next = at === -1 ? '' : lines[at + steps];
+    if (next === undefined) return undefined;
+    if (draft.trim() === '' || draft === this.#recalled) this.#unsent.delete(this.#recalled);
+    else if (at === -1) this.keep(draft);
+    else this.#unsent.set(this.#recalled, draft);
+    this.#recalled = next;
+    return this.#unsent.get(next) ?? next;
   }
 }
 
