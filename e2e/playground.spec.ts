@@ -133,6 +133,21 @@ test('earlier commands come back, and the one half typed is kept', async ({ page
   }
 });
 
+test('an unsent line survives editing or running an earlier command', async ({ page }) => {
+  const parts = await open(page);
+  const { command } = parts;
+  await type(parts, 'GET a');
+  await command.fill('half');
+  await command.press('ArrowUp');
+  await command.fill('GET ab');
+  await command.press('ArrowDown');
+  await expect(command).toHaveValue('half');
+  await command.press('ArrowUp');
+  await expect(command).toHaveValue('GET ab');
+  for (const key of ['Enter', 'ArrowUp', 'ArrowUp']) await command.press(key);
+  await expect(command).toHaveValue('half');
+});
+
 test('Tab completes commands, options and keys, and is no trap', async ({ page }) => {
   const parts = await open(page);
   await type(parts, 'ZADD emq:mail:delayed 1 a');
@@ -216,6 +231,40 @@ test('what was done can be taken back and done again', async ({ page }) => {
   await expectMembers('a', 'b');
   await press(page, 'Load example');
   await expect(parts.keys).toContainText('emq:mail:prioritized');
+});
+
+for (const presses of [
+  ['Clear', 'Load example'],
+  ['Load example', 'Clear'],
+  ['Load example', 'Load example'],
+  ['Clear'],
+]) {
+  test(`a session can be restored after ${presses.join(', ')} and a reload`, async ({ page }) => {
+    const parts = await open(page);
+    await type(parts, 'SET mine 1', 'AUTH hunter2');
+    for (const name of presses) await press(page, name);
+    await expect(parts.spoken).toHaveText(presses.at(-1) === 'Clear' ? 'Session cleared.' : 'Example loaded.');
+    await page.reload();
+    const restore = page.getByRole('button', { name: 'Restore session' });
+    await restore.press('Enter');
+    await expect(parts.transcript).toContainText(/SET mine 1.*AUTH hunter2/s);
+    await expect(restore).toBeFocused();
+    await expect(restore).toBeDisabled();
+  });
+}
+
+test('Restore session goes through every session that a press or a link replaced', async ({ page }) => {
+  const parts = await open(page);
+  await type(parts, 'GET first');
+  await press(page, 'Clear');
+  await type(parts, 'GET second');
+  await expect(page).toHaveURL(/second/);
+  await page.goto(`${PLAYGROUND}#3.GET+linked._end`);
+  await expect(parts.transcript).toContainText('GET linked');
+  for (const key of ['second', 'first', 'linked']) {
+    await press(page, 'Restore session');
+    await expect(parts.transcript).toContainText(`GET ${key}`);
+  }
 });
 
 test('a session that is too long for a link outlives a reload, and is gone at the next visit', async ({ page }) => {

@@ -113,6 +113,13 @@ export class TimeMachine<Shown extends object> {
   readonly begin = (log: readonly Action[], announcement?: string): Pending =>
     this.#replace(log, { announce: () => announcement });
 
+  /** Replaces the whole history. @param choose receives the current one, once earlier changes have finished */
+  readonly swap = (choose: (current: History) => History, announcement?: string): Pending =>
+    this.#apply(() => {
+      const history = choose(this.#history);
+      return { history, added: history.position, isReplacement: true, announce: () => announcement };
+    });
+
   readonly reset = (): Pending => this.begin(this.#initialLog, AT_START);
 
   /** Opens link text. A bad link sets `problem` and shows its readable part, or else the start. */
@@ -151,6 +158,9 @@ export class TimeMachine<Shown extends object> {
 
   /** Resolves once every change requested so far has been applied. */
   readonly settled = (): Pending => this.#queue.pending;
+
+  /** Every action, including those that Forward would restore. */
+  readonly wholeLog = (): readonly Action[] => this.#history.log;
 
   /** The actions that lead to the current view. */
   readonly log = (): readonly Action[] => appliedActions(this.#history);

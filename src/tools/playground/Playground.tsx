@@ -7,6 +7,7 @@ import { linkOf } from '#workbench/prompt/link.ts';
 import './playground.css';
 import { Prompt } from '#workbench/prompt/Prompt.tsx';
 import { RemoteSimulation } from './remote.ts';
+import { ReplacedSessions } from './replaced-sessions.ts';
 import { CliSession } from '#workbench/prompt/session.ts';
 import { SessionControls } from './SessionControls.tsx';
 import type { Shown } from '#workbench/prompt/simulation.ts';
@@ -22,11 +23,12 @@ import { useScriptStepper } from './use-script-stepper.ts';
 export function Playground({ start }: { readonly start: Shown }): ReactNode {
   const [simulation] = useState(() => new RemoteSimulation(createWorker, { log: EXAMPLE, shown: start }));
   const [session] = useState(() => new CliSession(simulation.replay, { log: EXAMPLE, shown: start }));
+  const [replaced] = useState(() => new ReplacedSessions(session));
   const view = useSyncExternalStore(session.subscribe, session.view, session.view);
   const state = useSyncExternalStore(simulation.subscribe, simulation.state, simulation.state);
   const log = session.log();
   const link = linkOf(log);
-  useAddress(session, link, view.announcement.turn > 0);
+  useAddress(session, replaced, link, view.announcement.turn > 0);
 
   const root = useRef<HTMLDivElement>(null);
   const { script, open, goTo, close } = useScriptStepper(session, simulation, root);
@@ -39,6 +41,7 @@ export function Playground({ start }: { readonly start: Shown }): ReactNode {
       <section className="playground-cli" aria-label="Commands">
         <SessionControls
           session={session}
+          replaced={replaced}
           simulation={simulation}
           link={link}
           view={view}

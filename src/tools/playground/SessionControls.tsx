@@ -1,49 +1,59 @@
-import { useState, type ReactNode } from 'react';
+import { useSyncExternalStore, type ReactNode } from 'react';
 import type { Action, View } from '#engine/replay/index.ts';
 import { CopyText } from '#ui/controls/CopyText.tsx';
 import { Button, IconButton, Menu } from '#ui/controls/index.ts';
 import { EXAMPLE } from './example.ts';
 import { linkOf } from '#workbench/prompt/link.ts';
 import type { RemoteSimulation } from './remote.ts';
+import { isSame, type ReplacedSessions } from './replaced-sessions.ts';
 import type { CliSession } from '#workbench/prompt/session.ts';
 import type { Shown } from '#workbench/prompt/simulation.ts';
 import { addressOf } from './use-address.ts';
 
 interface SessionControlsProps {
   readonly session: CliSession;
+  readonly replaced: ReplacedSessions;
   readonly simulation: RemoteSimulation;
   /** Undefined if the session is too long for a link. */
   readonly link: string | undefined;
   readonly view: View<Shown>;
-  /** Called before the session goes back or forward. */
+  /** Called before the session goes back or forward, or is restored. */
   readonly onMove: () => void;
 }
 
 /** Buttons that undo, redo, replace and share the session. */
-export function SessionControls({ session, simulation, link, view, onMove }: SessionControlsProps): ReactNode {
+export function SessionControls({
+  session,
+  replaced,
+  simulation,
+  link,
+  view,
+  onMove,
+}: SessionControlsProps): ReactNode {
   const { position, length, isBusy } = view;
-  const [previousLog, setPreviousLog] = useState<readonly Action[]>([]);
+  const earlier = useSyncExternalStore(replaced.subscribe, replaced.all, replaced.all);
+  const canRestore = isBusy || earlier.some(({ log }) => !isSame(log, session.wholeLog()));
   const move = (direction: 'back' | 'forward') => (): void => {
     onMove();
     session[direction]();
   };
-  const replaceLog = (log: readonly Action[], announcement: string): void => {
-    setPreviousLog(session.log());
-    session.begin(log, announcement);
+  const restore = (): void => {
+    onMove();
+    replaced.restore();
   };
   return (
     <div className="figure-steps" role="group" aria-label="Session">
       {/* A command that is still running can be undone too. */}
       <IconButton icon="back" label="Back" onClick={move('back')} disabled={position === 0 && !isBusy} />
       <IconButton icon="forward" label="Forward" onClick={move('forward')} disabled={position === length && !isBusy} />
-      <Button data-quiet onClick={() => replaceLog([], 'Session cleared.')} disabled={length === 0 && !isBusy}>
+      <Button data-quiet onClick={() => replaced.begin([], 'Session cleared.')} disabled={length === 0 && !isBusy}>
         Clear
       </Button>
-      <Button data-quiet onClick={() => replaceLog(EXAMPLE, 'Example loaded.')}>
+      <Button data-quiet onClick={() => replaced.begin(EXAMPLE, 'Example loaded.')}>
         Load example
       </Button>
-      {previousLog.length > 0 && (
-        <Button data-quiet onClick={() => replaceLog(previousLog, 'Previous session restored.')}>
+      {earlier.length > 0 && (
+        <Button data-quiet onClick={restore} disabled={!canRestore}>
           Restore session
         </Button>
       )}

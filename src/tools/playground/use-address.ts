@@ -2,6 +2,7 @@ import { useEffect, useRef } from 'react';
 import { encodeSession } from '#engine/replay/index.ts';
 import { keepOnLeave, keptText } from '#ui/kept-text.ts';
 import { EXAMPLE } from './example.ts';
+import type { ReplacedSessions } from './replaced-sessions.ts';
 import { decodeSession, linkOf } from '#workbench/prompt/link.ts';
 import type { CliSession } from '#workbench/prompt/session.ts';
 
@@ -20,6 +21,7 @@ function linkInUrl(): string {
 }
 
 const STORAGE_KEY = 'playground';
+const REPLACED_KEY = 'playground-replaced';
 
 /** Browsers rate-limit `history.replaceState`. */
 const URL_THROTTLE_MS = 400;
@@ -28,19 +30,25 @@ const URL_THROTTLE_MS = 400;
  * Opens the session in the URL, then keeps the URL in sync with it.
  * @param isChanged whether the reader has done anything
  */
-export function useAddress(session: CliSession, link: string | undefined, isChanged: boolean): void {
+export function useAddress(
+  session: CliSession,
+  replaced: ReplacedSessions,
+  link: string | undefined,
+  isChanged: boolean,
+): void {
   const written = useRef('');
   /** The saved session while it is being restored, so that leaving early does not lose it. */
   const restoring = useRef<string>(undefined);
   const writtenAt = useRef(-Infinity);
   useEffect(() => {
-    const open = (): void => {
+    const open = (openLink: (text: string) => unknown): void => {
       const text = linkInUrl();
       if (text === written.current || text === '') return;
       written.current = text;
-      session.open(text);
+      openLink(text);
     };
-    // sessionStorage holds a session that is too long for the URL or was replaced there by an anchor.
+    replaced.load(keptText(REPLACED_KEY) ?? '');
+    // sessionStorage holds a session that the URL doesn't: it is too long, has lines left out, or gave way to an anchor.
     const kept = keptText(STORAGE_KEY);
     const log = kept === undefined ? undefined : decodeSession(kept, Infinity).log;
     if (log) {
@@ -51,10 +59,12 @@ export function useAddress(session: CliSession, link: string | undefined, isChan
         restoring.current = undefined;
       });
     }
-    open();
-    window.addEventListener('hashchange', open);
-    return () => window.removeEventListener('hashchange', open);
-  }, [session]);
+    // The page has only shown the example so far, so there is nothing to keep.
+    open(session.open);
+    const onHashChange = (): void => open((text) => replaced.open(text));
+    window.addEventListener('hashchange', onHashChange);
+    return () => window.removeEventListener('hashchange', onHashChange);
+  }, [session, replaced]);
 
   useEffect(() => {
     return keepOnLeave(STORAGE_KEY, () => {
@@ -63,6 +73,8 @@ export function useAddress(session: CliSession, link: string | undefined, isChan
       return restoring.current ?? (isInUrl ? undefined : current);
     });
   }, [session]);
+
+  useEffect(() => keepOnLeave(REPLACED_KEY, replaced.toText), [replaced]);
 
   useEffect(() => {
     if (!isChanged) return;
