@@ -27,6 +27,7 @@ export interface ParsedCode {
 
 /** Text that only labels or separates the parts of a value, such as `Bearer ` or `worker-`. */
 const LABEL = /^[\W_]*(?:[a-z]+[\W_]+)*$/i;
+const JOINS = /^\s*\+(?:[^;,+]+\+)?\s*$/;
 /** Stands in for an interpolation, so that a template can be cleaned as one text. */
 const HOLE = '${_}';
 
@@ -70,13 +71,21 @@ export function cleanCode({ source, code, literals }: ParsedCode, placeholders: 
   };
 
   let end = 0;
+  /** Strings that are joined with `+`, and may make up one URL. */
+  let joined: Range[] = [];
   for (const literal of literals) {
     const { node, runs } = literal;
+    const isNested = node.from < end;
+    if (!isNested && !JOINS.test(code.slice(end, node.from))) {
+      cleanRuns(joined);
+      joined = [];
+    }
     // Comments are between the strings, and so is a line of settings that was pasted as code.
-    if (node.from >= end) cleanRuns([{ from: end, to: node.from }]);
+    if (!isNested) cleanRuns([{ from: end, to: node.from }]);
     end = Math.max(end, node.to);
     const name = literal.name ?? findRepeatedSecret(literal, code, placeholders);
-    if (name === undefined) cleanRuns(runs);
+    if (name === undefined && isNested) cleanRuns(runs);
+    else if (name === undefined) joined.push(...runs);
     else
       for (const run of runs) {
         const secret = source.slice(run.from, run.to);
@@ -85,6 +94,7 @@ export function cleanCode({ source, code, literals }: ParsedCode, placeholders: 
         if (text !== secret) removals.push({ kind: 'value', name });
       }
   }
+  cleanRuns(joined);
   cleanRuns([{ from: end, to: source.length }]);
   return { source: applyEdits(source, edits), removals };
 }

@@ -11,13 +11,15 @@ const ASSIGNED_TO = new RegExp(String.raw`(?<=${NAME}\s*(?::|(?:${TYPE})?=|(?:\|
 const COMPARED_WITH = new RegExp(String.raw`(?<=${NAME}\s*[!=]==?\s*)`, 'y');
 /** As in `config.get('REDIS_PASSWORD', 'default')` and `headers.set('Authorization', '…')`. */
 const NAMED_BY_ARGUMENT = /(?<=(?:env|config|setting|header)[\w.<>]*\(\s*["'`]([\w.-]+)["'`],\s*)/iy;
-/** A call whose result is its argument in another form, or a schema with a default. */
-const WRAPPER = /(?<=\b(?:Buffer\.from|String|btoa|encode\w*|default)\(\s*)/y;
-const LOGIN_CALL = /(?<=\.auth)\(/y;
+/** A call whose result is its argument in another form, or which takes a default. */
+const WRAPPER = /(?<=\b(?:Buffer\.from|String|btoa|encode\w*|default)\(\s*|env\w*\(\s*["'`]\w+["'`],\s*)/iy;
+const LOGIN_CALL = /(?<=(?:\.auth\(|\.call\(\s*["'`]auth["'`],)(?:[^(){}]{1,200},)?\s*)/iy;
+const DEFAULT_KEY = /^(?:dev)?default\b/i;
+const SECRET_GROUP = /(?:secrets|credentials|passwords|api_?keys)$/i;
 
 /** Expressions that can take their value from any operand, and those that only wrap one. */
 const PASSES_VALUE_ON =
-  /^(?:(?:Parenthesized|Binary|Conditional|Array|Postfix|Member)Expression|PrefixCast|ArrowFunction|Interpolation|TemplateString)$/;
+  /^(?:(?:Parenthesized|Binary|Conditional|Array|Postfix|Member)Expression|TaggedTemplateExpression|PrefixCast|ArrowFunction|Interpolation|TemplateString)$/;
 
 /** Bounds the work on a very long chain of operators. */
 const MAX_DEPTH = 100;
@@ -42,7 +44,7 @@ export function findOwners(literal: SyntaxNode, code: string): Owners {
     const { parent } = node;
     if (parent?.name === 'LiteralType') break;
     isPart ||= parent?.name === 'BinaryExpression' && parent.getChild('ArithOp') !== null;
-    if (parent?.name === 'ArgList' && matchAt(LOGIN_CALL, code, parent.from)) names.push('auth');
+    if (matchAt(LOGIN_CALL, code, node.from)) names.push('auth');
     // The colon of `a ? b : c` does not make `b` a name.
     if (parent?.name === 'ConditionalExpression') continue;
     const name = (matchAt(ASSIGNED_TO, code, node.from) ?? matchAt(NAMED_BY_ARGUMENT, code, node.from))?.[1];
@@ -62,8 +64,11 @@ function findOuterValue(node: SyntaxNode, code: string): SyntaxNode | null {
   const isDefault = node.name === 'ObjectExpression';
   if (parent.name === 'ArgList') return isDefault || matchAt(WRAPPER, code, node.from) ? parent.parent : null;
   // As in `PASSWORD: str({ default: '…' })`.
-  if (parent.name === 'Property')
-    return /^(?:dev)?default\b/i.test(code.slice(parent.from, node.from)) ? parent.parent : null;
+  if (parent.name === 'Property') {
+    const key = code.slice(parent.from, node.from);
+    const isInGroup = key !== '' && SECRET_GROUP.test(matchAt(ASSIGNED_TO, code, parent.parent!.from)?.[1] ?? '');
+    return isInGroup || DEFAULT_KEY.test(key) ? parent.parent : null;
+  }
   const isFirst = node.from === parent.from;
   if (parent.name === 'CallExpression') return isFirst ? parent : null;
   if (parent.name === 'ConditionalExpression' && isFirst) return null;

@@ -2,11 +2,11 @@
 import { SECRET } from '#engine/diagnosis/index.ts';
 
 const SECRET_NAME = new RegExp(
-  `(?:${SECRET}|(?:password|secret|api_?key)s|passcode|(?:^|_)(?:pw|salt)|(?:encryption|signing|master|licen[cs]e)_?key)$`,
+  `(?:${SECRET}|(?:password|secret|api_?key)s|passcode|access_key_id|(?:^|_)(?:pw|salt)|(?:encryption|signing|master|licen[cs]e)_?key)$`,
 );
 /** Words that can follow a secret's name, as in `SECRET_KEY_BASE` or `passwordProd`. */
 const QUALIFIER =
-  /^(?:\d+|[a-z]|base|hex|hash|value|str|string|old|new|primary|secondary|prod|production|staging|dev|local|test)$/;
+  /^(?:\d+|[a-z]|base|hex|pem|hash|header|value|str|string|old|new|primary|secondary|prod|production|staging|dev|local|test|ci)$/;
 const RESEMBLES_SECRET = /(?:by|com|sur)pass$/;
 /** The name of a job, such as `reset-password`. */
 const JOB_NAME = /(?:reset|forgot|change|update)_password$/;
@@ -35,6 +35,7 @@ export function isSecret(name: string, value: string): boolean {
   if (!isSecretName(name)) return hintsAtSecret(snake) && hasRandomPart(value);
   // `resetPassword: 'emails'` and `REFRESH_TOKEN = 'refresh-token'` are about jobs.
   const isWords = /^[a-z][a-z_:.-]*$/i.test(value);
+  if (isWords && snake.endsWith('_header')) return !/^(?:authorization|x-[a-z-]+)$/i.test(value);
   const repeatsName = snake.endsWith(snakeCase(value)) && /(?:token|auth)$/.test(snake);
   return !(isWords && (JOB_NAME.test(snake) || repeatsName));
 }
