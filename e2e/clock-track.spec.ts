@@ -34,6 +34,20 @@ test('a press on the axis brings the clock there, and carries on as a drag that 
   await expectTime(figure, '21:03:15');
 });
 
+test('Ctrl-click starts no drag, because a Mac sends no release after it', async ({ page }) => {
+  const figure = await openFigure(page, 'clock', '/r4/');
+  await pointAt(figure, '21:06');
+  await page.keyboard.down('Control');
+  await page.mouse.down();
+  await page.keyboard.up('Control');
+  await pointAt(figure, '21:02');
+  await expectTime(figure, '21:03:15');
+  await page.mouse.up();
+  await clickAt(figure, '21:06');
+  await expectTime(figure, '21:06:00');
+  await expect(figure).toHaveAttribute('data-step', '1');
+});
+
 test('Escape cancels a press on the axis', async ({ page }) => {
   const figure = await openFigure(page, 'clock', '/r4/');
   await pointAt(figure, '21:06');

@@ -135,6 +135,15 @@ test('a reader who comes back to task 6 can go on with it, unless they follow a 
   await expect(figure).toHaveAttribute('data-step', '1');
 });
 
+test('someone else’s link completes no task, and says how to try it', async ({ page }) => {
+  const figure = await openFigure(page, 'workshop', `/r4-06/?workshop=${SOLUTIONS.reminder}`);
+  await expect(figure).toContainText('This queue came from a link in which the task is already done.');
+  await expect(figure.locator('[data-reached]')).toHaveCount(0);
+  await figure.getByRole('button', { name: 'Restart task' }).click();
+  await add('remind-ann', 'in 24 h', 'none')(figure);
+  await expect(figure.locator('[data-reached]')).toHaveCount(1);
+});
+
 test('Back does not restore the queue once the reader has cleared their progress', async ({ page }) => {
   const figure = await openFigure(page, 'workshop', '/r4-06/');
   await add('remind-ann', 'in 24 h', 'none')(figure);

@@ -24,6 +24,8 @@ interface Status extends Position {
   readonly isWatched: boolean;
   /** Whether Back returns to the steps that a phrase replaced. */
   readonly canUndoPhrase: boolean;
+  /** Set if the last change opened a link or a phrase. */
+  readonly origin: 'link' | 'phrase' | undefined;
 }
 
 /** A snapshot to render. */
@@ -36,6 +38,7 @@ interface Change<Shown> {
   /** Whether it replaces the old history even if none of the new actions can run. */
   readonly isReplacement?: true;
   readonly isWatched?: boolean;
+  readonly origin?: Status['origin'];
   readonly announce?: (view: View<Shown>) => string | undefined;
   readonly problem?: string;
 }
@@ -69,6 +72,7 @@ export class TimeMachine<Shown extends object> {
       isBusy: false,
       isWatched: false,
       canUndoPhrase: false,
+      origin: undefined,
     });
   }
 
@@ -125,8 +129,9 @@ export class TimeMachine<Shown extends object> {
   /** Opens link text. A bad link sets `problem` and shows its readable part, or else the start. */
   readonly open = (link: string): Pending => {
     const { log, problem } = this.#source.decode(link);
-    if (problem === undefined) return this.begin(log);
+    if (problem === undefined) return this.#replace(log, { origin: 'link' });
     return this.#replace(log ?? this.#initialLog, {
+      origin: 'link',
       problem: describeBadLink(this.#source.linkName, problem, Boolean(log?.length)),
     });
   };
@@ -151,6 +156,7 @@ export class TimeMachine<Shown extends object> {
         added: log.length,
         isReplacement: true,
         isWatched,
+        origin: 'phrase',
         announce: (view) => (isWatched ? this.#source.describe(view, 1) : undefined),
       };
     });
@@ -172,7 +178,7 @@ export class TimeMachine<Shown extends object> {
     return replaceLast(this.#history, (last) => this.#source.markPause?.(last, next) ?? last);
   }
 
-  #replace(log: readonly Action[], extra: Pick<Change<Shown>, 'announce' | 'problem'>): Pending {
+  #replace(log: readonly Action[], extra: Pick<Change<Shown>, 'announce' | 'problem' | 'origin'>): Pending {
     return this.#apply(() => ({ history: historyOf(log), added: log.length, isReplacement: true, ...extra }));
   }
 
@@ -196,13 +202,13 @@ export class TimeMachine<Shown extends object> {
   }
 
   #commit(change: Change<Shown>, { shown, stopped }: Replayed<Shown>): void {
-    const { history, added, isReplacement, isWatched = false, announce, problem = '' } = change;
+    const { history, added, isReplacement, isWatched = false, origin, announce, problem = '' } = change;
     const firstNew = history.position - added;
     let view = this.view();
     if (!stopped || isReplacement || stopped.at > firstNew) {
       this.#history = stopped ? seek(history, stopped.at) : history;
       const canUndoPhrase = history.phrase?.undo !== undefined;
-      view = { ...view, ...shown, ...this.#stepping.position(this.#history, shown), isWatched, canUndoPhrase };
+      view = { ...view, ...shown, ...this.#stepping.position(this.#history, shown), isWatched, canUndoPhrase, origin };
     }
     this.#store.set({
       ...view,

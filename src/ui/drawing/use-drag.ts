@@ -95,8 +95,9 @@ export function useDrag(handlers: DragHandlers): (event: ReactPointerEvent) => v
   useEffect(() => () => finish(false), []);
 
   return (event) => {
-    const { button, isPrimary, pointerId, pointerType, target, clientX: x, clientY: y } = event;
-    if (button !== 0 || !isPrimary || press) return;
+    const { button, ctrlKey, isPrimary, pointerId, pointerType, target, clientX: x, clientY: y } = event;
+    // On a Mac, Ctrl-click opens the context menu, and no release follows.
+    if (button !== 0 || ctrlKey || !isPrimary || press) return;
     event.preventDefault();
     const next = { pointerId, isTouch: pointerType !== 'mouse', target, x, y };
     setPress(next);

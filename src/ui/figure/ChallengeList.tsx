@@ -6,6 +6,8 @@ import { afterRestart, type Challenges } from './use-challenges.ts';
 interface ChallengeListProps {
   readonly challenges: Challenges;
   readonly isHidden: boolean;
+  /** Whether “Next” leads to a prompt instead of a challenge. */
+  readonly isPromptNext: boolean;
   /** Resets the figure for a challenge that needs a fresh start. */
   readonly onRestart: () => void;
 }
@@ -20,7 +22,7 @@ function showUnlessTaller(noun: HTMLElement): void {
 }
 
 /** Shows one challenge: the one that the reader has just completed, or else the next. */
-export function ChallengeList({ challenges, isHidden, onRestart }: ChallengeListProps): ReactNode {
+export function ChallengeList({ challenges, isHidden, isPromptNext, onRestart }: ChallengeListProps): ReactNode {
   const { all, current, shown, isLanding, needsReset } = challenges;
   const noun = useRef<HTMLSpanElement>(null);
   useLayoutEffect(() => {
@@ -54,8 +56,8 @@ export function ChallengeList({ challenges, isHidden, onRestart }: ChallengeList
             ) : (
               <Prose text={text} />
             )}{' '}
-            {isReached && name === shown && current !== undefined && (
-              <Button data-inline aria-label="Next challenge" onClick={showNext}>
+            {isReached && name === shown && (isPromptNext || current !== undefined) && (
+              <Button data-inline aria-label={isPromptNext ? 'Next step' : 'Next challenge'} onClick={showNext}>
                 Next
               </Button>
             )}

@@ -14,6 +14,8 @@ interface StatusLineProps {
   readonly advice?: Advice | undefined;
   readonly busyText?: string | undefined;
   readonly prompt: string | undefined;
+  /** Whether a prompt follows the challenge that is shown. */
+  readonly isPromptNext?: boolean;
   readonly guess?: GuessState;
   readonly challenges?: Challenges | undefined;
   readonly onRestart?: () => void;
@@ -32,6 +34,7 @@ export function StatusLine({
   advice,
   busyText = 'Replaying the steps…',
   prompt,
+  isPromptNext = false,
   guess,
   challenges,
   onRestart,
@@ -87,7 +90,12 @@ export function StatusLine({
         </>
       )}
       {challenges && onRestart && (
-        <ChallengeList challenges={challenges} onRestart={onRestart} isHidden={hidesChallenges} />
+        <ChallengeList
+          challenges={challenges}
+          onRestart={onRestart}
+          isHidden={hidesChallenges}
+          isPromptNext={isPromptNext}
+        />
       )}
     </div>
   );

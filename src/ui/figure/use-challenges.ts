@@ -1,10 +1,11 @@
 import { withoutBase } from '#lib/base-path.ts';
 import { getProgress, updateProgress, watchProgress } from '#progress/progress-store.ts';
 import { markReached, pageProgress } from '#progress/progress.ts';
-import type { Frame, Goal } from '#engine/replay/index.ts';
+import type { Frame, Goal, TimeMachine } from '#engine/replay/index.ts';
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { useIsUnderwayIn } from '../drawing/cast/use-landed.ts';
 import type { Landings } from '../drawing/landings.ts';
+import { trackInheritedGoals } from './inherited-goals.ts';
 
 export interface Challenges {
   readonly all: readonly { readonly name: string; readonly text: string; readonly isReached: boolean }[];
@@ -15,6 +16,10 @@ export interface Challenges {
   readonly showNext: () => void;
   /** Whether the current challenge has become impossible without a reset. */
   readonly needsReset: boolean;
+  /** Whether that is because a link has already done it. */
+  readonly isInherited: boolean;
+  /** Whether the reader has yet to move on from the challenge that this frame completed. */
+  readonly showsTick: boolean;
   /** The name of the challenge that this frame completed, if any. */
   readonly justCompleted: string | undefined;
   /** Whether the move that completed it is still in progress. Until it ends, only screen readers are told. */
@@ -27,6 +32,12 @@ export interface Challenges {
   readonly prompt: string | undefined;
 }
 
+interface ChallengeSource<State> {
+  readonly id: string;
+  readonly goals: readonly Goal<State>[];
+  readonly replay: Pick<TimeMachine<{ readonly frame: Frame<State> }>, 'view' | 'subscribe'>;
+}
+
 /** Rewords a challenge to follow the words “Start again”. */
 export const afterRestart = (text: string): string => `, then ${text.charAt(0).toLowerCase()}${text.slice(1)}`;
 
@@ -35,12 +46,12 @@ const currentPage = (): string => withoutBase(window.location.pathname);
 const storedGoals = (): string => pageProgress(getProgress(), currentPage()).goals.join(' ');
 
 /**
- * Ticks each challenge whenever its state is reached, by any route, and saves it in the reader's progress.
+ * Ticks each challenge whenever the reader reaches its state, by any route, and saves it in the reader's progress.
  * @param frame undefined during a drag or playback, when nothing is judged
  * @param isOrdered whether a challenge counts only once all earlier ones are complete
  */
 export function useChallenges<State>(
-  { id, goals }: { readonly id: string; readonly goals: readonly Goal<State>[] },
+  { id, goals, replay }: ChallengeSource<State>,
   frame: Frame<State> | undefined,
   isAtStart: boolean,
   isOrdered: boolean,
@@ -49,8 +60,11 @@ export function useChallenges<State>(
   const stored = new Set(useSyncExternalStore(watchProgress, storedGoals, () => '').split(' '));
   const open = goals.filter(({ name }) => !stored.has(`${id}/${name}`));
   const [checked, setChecked] = useState({ frame, completed: [] as readonly Goal<State>[], completions: 0 });
+  const [isInherited] = useState(() => trackInheritedGoals(replay, goals));
   const isComplete = (goal: Goal<State>, index: number): boolean =>
-    (isOrdered ? open.slice(0, index + 1) : [goal]).every(({ isReached }) => frame && isReached(frame));
+    (isOrdered ? open.slice(0, index + 1) : [goal]).every(
+      (each) => frame && each.isReached(frame) && !isInherited(each),
+    );
   if (frame && checked.frame !== frame) {
     const reached = isAtStart ? [] : open.filter(isComplete);
     setChecked({ frame, completed: reached, completions: checked.completions + Math.sign(reached.length) });
@@ -63,16 +77,19 @@ export function useChallenges<State>(
   }, [id, completed]);
 
   const needsReset = (goal: Goal<State> | undefined): boolean =>
-    Boolean(checked.frame && goal?.needsReset?.(checked.frame));
+    Boolean(checked.frame && goal && (isInherited(goal) || goal.needsReset?.(checked.frame)));
   const next = open.find((goal) => isOrdered || !needsReset(goal)) ?? open[0];
   const done = frame && completed[0];
   const isLanding = useIsUnderwayIn(landings, done && completed);
+  const showsTick = done !== undefined && dismissed !== completions;
   return {
     all: goals.map((goal) => ({ name: goal.name, text: goal.text, isReached: !open.includes(goal) })),
     current: next?.name,
-    shown: (dismissed !== completions && done ? done : next)?.name,
+    shown: (showsTick ? done : next)?.name,
+    showsTick,
     showNext: () => setDismissed(completions),
     needsReset: needsReset(next),
+    isInherited: next !== undefined && isInherited(next),
     completions,
     justCompleted: done?.name,
     isLanding,

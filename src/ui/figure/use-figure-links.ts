@@ -20,7 +20,7 @@ export function useFigureLinks(
   useEffect(() => {
     const requested = new URLSearchParams(window.location.search).get(id);
     // A figure that was woken by a phrase has missed its event. It only plays the phrase if it is docked.
-    const phrases = document.querySelectorAll<HTMLElement>(`a[data-figure-to-show="${id}"]`);
+    const phrases = document.querySelectorAll<HTMLElement>(`a[data-figure-to-show="${id}"][data-clicked]`);
     if ([...phrases].some(({ dataset }) => dataset.state === requested))
       show(requested!, Boolean(document.getElementById(id)?.querySelector('[data-dock]')));
     else if (requested !== null) open(requested);

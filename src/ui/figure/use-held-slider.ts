@@ -11,8 +11,11 @@ export function useHeldSlider(container: RefObject<HTMLElement | null>): boolean
     const listeners = new AbortController();
     const options = { signal: listeners.signal, capture: true };
     let timer: ReturnType<typeof setTimeout> | undefined;
-    function hold({ target, type }: Event): void {
-      if (!(target as Element).closest(SLIDER)) return;
+    function hold(event: Event): void {
+      const { target, type } = event;
+      // A press that opens the context menu may never be released.
+      const opensMenu = event instanceof PointerEvent && (event.button !== 0 || event.ctrlKey);
+      if (opensMenu || !(target as Element).closest(SLIDER)) return;
       clearTimeout(timer);
       setHeld(true);
       if (type === 'keydown') timer = setTimeout(release, KEY_REST_MS);

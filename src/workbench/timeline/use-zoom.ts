@@ -7,7 +7,9 @@ import { MIN_PERIOD, type Period } from './layout.ts';
 /** Leaves the plain wheel and a single finger to scroll the page. A trackpad pinch arrives as Ctrl and the wheel. */
 function isZoomGesture(event: MouseEvent | TouchEvent): boolean {
   if ('touches' in event) return event.touches.length > 1;
-  return event.type === 'wheel' ? event.ctrlKey || event.metaKey : event.type === 'mousedown' && event.button === 0;
+  return event.type === 'wheel'
+    ? event.ctrlKey || event.metaKey
+    : event.type === 'mousedown' && event.button === 0 && !event.ctrlKey;
 }
 
 /** Pans and zooms a period within `[0, end]`, drawn from `left` to `right` px in the element given the returned ref. */

@@ -35,7 +35,7 @@ function headingOf(task: (typeof GOALS)[number]): string {
 
 /** The current task with its hints, what the last one showed, or the ending of a round. */
 export function TaskPanel({ frame, challenges, open, privateLink, onShow }: TasksProps<WorkshopState>): ReactNode {
-  const { all, current, needsReset, justCompleted, isLanding } = challenges;
+  const { all, current, needsReset, isInherited, justCompleted, isLanding } = challenges;
   const isReady = useSavedSession({ open, privateLink }, startingState(current));
   const [hasStartedBonus, setStartedBonus] = useState(false);
   const [hint, setHint] = useState({ task: '', index: 0 });
@@ -56,7 +56,8 @@ export function TaskPanel({ frame, challenges, open, privateLink, onShow }: Task
       : ENDINGS[isBetweenRounds ? 'main' : 'bonus'];
   // A task stays on screen until the job that completes it has landed.
   const held = isLanding && dismissed !== justCompleted ? GOALS.find(({ name }) => name === justCompleted) : undefined;
-  const mishap = isReady && needsReset && !takeaway && !held ? task?.mishap : undefined;
+  const cause = task && (isInherited ? 'This queue came from a link in which the task is already done.' : task.mishap);
+  const mishap = isReady && needsReset && !takeaway && !held ? cause : undefined;
 
   const shown = takeaway ? justCompleted : task?.name;
   useEffect(() => onShow(shown), [shown, onShow]);

@@ -39,7 +39,8 @@ document.addEventListener('click', (event) => {
   const figure = document.getElementById(figureToShow);
   if (!figure) return;
   event.preventDefault();
-  // A figure that has not hydrated yet will read its state from the URL.
+  // A figure that has not hydrated yet will read its state from the URL, and must know that it is not a link's.
+  phrase.dataset.clicked = '';
   history.replaceState(history.state, '', phrase.href);
   revealFigure(figure, phrase);
   hydrateNow(figure);
