@@ -12,6 +12,7 @@ const WAKE = 'Now wake the worker.';
 const DRAG = 'Drag the clock to the next due time, and wake the worker.';
 const PLAY = 'Now press Play to let the worker time its own sleeps.';
 const PLAY_AGAIN = 'Now press Play to start again, and let the worker time its own sleeps.';
+const RESET = 'When you’re ready, press Reset to go back to six jobs.';
 const WAKING_GOALS = chooseGoals(clock);
 const CRASH_GOALS = chooseGoals(clock, 'restart-four overtake');
 
@@ -25,6 +26,10 @@ function obeyPrompts(replay, goals) {
     const prompt = Figure.definition.followUp(frame, goals);
     if (!prompt) break;
     prompts.push(prompt);
+    if (prompt === RESET) {
+      replay.reset();
+      continue;
+    }
     if (prompt === DRAG) replay.act('drag', frame.state.now + untilNextWake(frame.state) / 1000);
     replay.act(prompt === PLAY || prompt === PLAY_AGAIN ? 'play' : 'claim');
   }
@@ -42,11 +47,14 @@ test.each([
   ['dragged the clock past every job but the last', drag(420), [WAKE, DRAG, PLAY_AGAIN]],
   ['interrupted Play before the worker’s first sleep had ended', `play._pause-0.${drag(600)}`, [WAKE, PLAY_AGAIN]],
   ['interrupted Play after the worker had woken itself', `play._pause-3.${drag(600)}`, []],
-  ['dragged the clock back to the start', drag(0), [DRAG]],
+  ['dragged the clock back to the start', drag(0), [DRAG, PLAY]],
   ['pressed Play first', 'play', []],
-  ['chose 10,000 jobs', 'jobs-crowd', []],
-])('leads to the challenges after the reader %s', (_, actions, prompts) => {
-  expect(obeyPrompts(new Replay(clock, `1.${actions}`), WAKING_GOALS)).toEqual(prompts);
+  ['chose 10,000 jobs', 'jobs-crowd', [RESET, WAKE, DRAG, PLAY]],
+  ['chose 10,000 jobs and then 6', 'jobs-crowd.jobs-few', [WAKE, DRAG, PLAY]],
+])('leads to the challenges after the reader %s', async (_, actions, prompts) => {
+  const replay = new Replay(clock);
+  await replay.open(`1.${actions}`);
+  expect(obeyPrompts(replay, WAKING_GOALS)).toEqual(prompts);
 });
 
 test.each([0, 30, 195, 600])('goes straight from a restart at %i s to the challenges about a crash', (offset) => {
@@ -54,14 +62,13 @@ test.each([0, 30, 195, 600])('goes straight from a restart at %i s to the challe
 });
 
 test.each([
-  [`${drag(60)}.claim`, WAKING_GOALS],
-  [`${drag(150)}.claim`, WAKING_GOALS],
-  [`${drag(60)}.claim.worker-crashed`, WAKING_GOALS],
-  [`worker-crashed.move-backup-${FIRST_SECOND + 30}.worker-asleep`, CRASH_GOALS],
-])('has no prompt after %s, which completes a challenge', (actions, goals) => {
-  const { frame } = new Replay(clock, `1.${actions}`).view();
-  expect(goals.some(({ isReached }) => isReached(frame))).toBe(true);
-  expect(Figure.definition.followUp(frame, goals)).toBe(false);
+  [`${drag(60)}.claim`, [PLAY]],
+  [`${drag(150)}.claim`, [DRAG, PLAY]],
+  [`${drag(60)}.claim.worker-crashed`, [RESTART, PLAY]],
+])('still leads to Play after %s, which completes a challenge', (actions, prompts) => {
+  const replay = new Replay(clock, `1.${actions}`);
+  expect(WAKING_GOALS.some(({ isReached }) => isReached(replay.view().frame))).toBe(true);
+  expect(obeyPrompts(replay, WAKING_GOALS)).toEqual(prompts);
 });
 
 test('reaches the challenges without repeating a prompt, after any earlier actions', async () => {

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { JOBS } from '../shared/data/jobs.ts';
 import { CROWD } from './crowd.ts';
-import { FIRST_SECOND, LAST_SECOND, keyOf, timeOf, type ClockState } from './delayed-set.ts';
+import { describeWait, FIRST_SECOND, LAST_SECOND, keyOf, timeOf, type ClockState } from './delayed-set.ts';
 import { clock } from './scenario.ts';
 
 const at = (link: string): ReturnType<Replay<ClockState, never>['view']>['frame'] =>
@@ -291,4 +291,13 @@ test('says how late one job or a tied pair was, and when the next job is due', (
     'The worker claimed `welcome` and `invoice`. The next job is in 30 s.',
     'The worker claimed `digest` and `report` on time. The next job is in 150 s.',
   ]);
+});
+
+test.each([
+  [261.4, '201 s late'],
+  [261, '201 s late'],
+  [60.9, 'due now'],
+  [59.2, 'in 1 s'],
+])('at %f s, a job due at 60 s is labelled from the second that the clock shows: %s', (time, label) => {
+  expect(describeWait(60, time)).toBe(label);
 });
