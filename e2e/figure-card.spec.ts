@@ -2,7 +2,7 @@
 import { choose, press } from '#course/figures/testing/contract.ts';
 import type { Locator } from '@playwright/test';
 import { expectNoAxeViolations } from './axe.ts';
-import { clockLineOf, membersOf, openFigure } from './figures.ts';
+import { clockLineOf, membersOf, openFigure, seekTo } from './figures.ts';
 import { expect, test, wake } from './fixtures.ts';
 import { findLayoutFaults } from './layout-faults.ts';
 
@@ -190,6 +190,61 @@ for (const [id, path, steps] of [
 test('the ZPOPMIN figure suggests the busy day to a reader who has added a job', async ({ page }) => {
   const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/?zpopmin=1.add-1.pop');
   await expect(figure.locator('.card-prompt:visible')).toContainText('Now press “Busy day”');
+});
+
+test('the ZPOPMIN figure fills the button that its prompt asks for, and keeps it through playback', async ({
+  page,
+}) => {
+  const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/');
+  const filled = figure.locator('.card-actions [data-main]');
+  const pop = figure.getByRole('button', { name: 'Pop one job' });
+  await expect(filled).toHaveText('Pop one job');
+  await pop.click({ clickCount: 5 });
+  await expect(figure).toHaveAttribute('data-step', '5');
+  await expect(filled).toHaveText('Busy day');
+  await expect(figure.getByRole('button', { name: 'Start again' })).toHaveCount(0);
+
+  await press('Busy day')(figure);
+  await seekTo(figure, 6);
+  await expect(figure.locator('.card-status')).toContainText('never runs');
+  await expect(filled).toHaveText('Busy day');
+  await seekTo(figure);
+  await expect(filled).toHaveText('Pop one job');
+
+  await pop.click({ clickCount: 5 });
+  await press('Start again')(figure);
+  await pop.click({ clickCount: 3 });
+  await press('Add urgent')(figure);
+  await expect(figure.locator('[data-goal="in-between"]')).toBeVisible();
+  await expect(filled).toHaveText('Pop one job');
+  await figure.getByRole('button', { name: 'Busy day' }).dblclick();
+  await expect(figure).toHaveAttribute('data-step', '6');
+  await expect(filled).toHaveText('Pop one job');
+});
+
+test('the clock shows the tick of a challenge that is completed first, and then asks for Play', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const figure = await openFigure(page, 'clock', '/r4/');
+  await figure.getByRole('slider', { name: 'now', exact: true }).fill('1706648460');
+  await press('Wake worker')(figure);
+  await expect(figure.locator('[data-reached]')).toBeVisible();
+  await press('Next step')(figure);
+  await expect(figure.locator('.card-prompt:visible')).toContainText('Now press Play');
+  await press('Play')(figure);
+  await expect(figure.locator('.card-prompt:visible')).toContainText('Challenge:');
+});
+
+test('someone else’s link completes no challenge until the reader reaches it', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const figure = await openFigure(page, 'clock', '/r4/?clock=3.drag-1706648460.claim.drag-1706648550.claim._end');
+  const now = figure.getByRole('slider', { name: 'now', exact: true });
+  await expect(figure).toHaveAttribute('data-step', '4');
+  for (const name of ['Back', 'Forward', 'Play']) await press(name)(figure);
+  await expect(figure.locator('.card-prompt:visible')).toContainText('0 of 2');
+  await press('Start again')(figure);
+  await now.fill('1706648460');
+  await press('Wake worker')(figure);
+  await expect(figure.locator('[data-reached]')).toHaveAttribute('data-goal', 'on-time');
 });
 
 test('keeps the challenge up when the reader brings the fault back for it', async ({ page }) => {

@@ -135,7 +135,7 @@ test('Back returns to the reader’s own steps after two phrases', async ({ page
   const figure = await openFigure(page, 'zpopmin', LESSON);
   for (const name of ['Pop one job', 'Pop one job', 'Pop one job', 'Add urgent']) await press(name)(figure);
   const own = await contentOf(figure);
-  for (const name of ['a busy day', 'a call to ZPOPMIN']) await page.getByRole('link', { name }).click();
+  for (const name of ['a busy day', 'One call to ZPOPMIN']) await page.getByRole('link', { name }).click();
   await expect(stepOf(figure)).toHaveText('Step 1 of 1');
   await page.keyboard.press('Escape');
 
@@ -159,7 +159,7 @@ test('a phrase that wakes its figure doesn’t count as the reader’s own steps
   await wake(figure);
   await expect(stepOf(figure)).toHaveText('Step 1 of 1');
 
-  await page.getByRole('link', { name: 'a call to ZPOPMIN' }).click();
+  await page.getByRole('link', { name: 'One call to ZPOPMIN' }).click();
   await page.keyboard.press('Escape');
   await press('Back')(figure);
   await expect(stepOf(figure)).toHaveText('Step 0 of 1');
