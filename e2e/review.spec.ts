@@ -53,6 +53,22 @@ test('a missed question comes first until it is answered correctly on the first 
   expect(await storedMisses(page)).toBeNull();
 });
 
+test('a corrected answer says that it isn’t counted, and links to the review, which asks it again', async ({
+  page,
+}) => {
+  await page.goto(LESSON);
+  const question = page.locator('[data-predict]', { hasText: 'Think it through' });
+  const name = await question.getAttribute('data-predict');
+  await answerWrongly(question);
+  await answerRightly(question);
+  await expect(question.getByRole('status')).toContainText('Only your first answer counts.');
+  await question.getByRole('link', { name: 'the review' }).click();
+  await press(page, 'Start the review');
+  await answerRightly(page.locator(`[data-predict="${name}"]`));
+  await expect(page.getByText('Only your first answer counts')).toHaveCount(0);
+  expect(await page.evaluate(() => localStorage.getItem('progress'))).toContain(name);
+});
+
 test('missed questions are cleared and restored along with progress', async ({ page }) => {
   await page.goto(LESSON);
   await answerWrongly(page.locator('[data-predict="next-active"]'));

@@ -29,7 +29,6 @@ export function Quiz({ round, onRestart }: QuizProps): ReactNode {
   const nextLabel = index === round.length - 1 ? 'See your results' : 'Next question';
 
   function mark(isCorrect: boolean): void {
-    if (marks.has(name)) return;
     setMarks(new Map(marks).set(name, isCorrect));
     if (isCorrect) {
       for (const missed of [name, ...replaces]) removeMiss(missed);
@@ -48,6 +47,7 @@ export function Quiz({ round, onRestart }: QuizProps): ReactNode {
         label={`Question ${index + 1} of ${round.length}`}
         takesFocus
         onAnswer={mark}
+        howToEarn="You can retry this question after the round."
       >
         <Button main={marks.has(name)} onClick={() => setIndex(index + 1)}>
           {marks.has(name) ? nextLabel : 'Skip'}

@@ -47,6 +47,11 @@ test.each([
   expect(defaultTopic(ALL, core, route, havingRead(read))).toBe(expected);
 });
 
+test('the default topic includes a question that was missed off the core path', () => {
+  const missed = ALL.find(({ lesson }) => !core.lessons.includes(lesson.url));
+  expect(defaultTopic(ALL, core, 'core', { ...havingRead(core.lessons), misses: [missed.name] })).toBe(READ_SO_FAR);
+});
+
 describe.each([2, 13, 61])('createRound with seed %i', (seed) => {
   test('asks ten questions: missed, then unanswered, then answered, then recent', () => {
     const [missed, unanswered, ...rest] = ALL.slice(0, 12);

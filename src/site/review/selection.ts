@@ -63,5 +63,9 @@ export function defaultTopic(
   history: History,
 ): string {
   const hasFinishedCore = route === 'core' && core.lessons.every((url) => isRead(history.progress, url));
-  return hasFinishedCore || selectQuestions(questions, undefined, history).length === 0 ? core.id : READ_SO_FAR;
+  // A lesson sends the reader here to earn a question that they missed, which may be off the core path.
+  const hasOtherMiss = questions.some((each) => hasMissed(history, each) && !core.lessons.includes(each.lesson.url));
+  return (hasFinishedCore && !hasOtherMiss) || selectQuestions(questions, undefined, history).length === 0
+    ? core.id
+    : READ_SO_FAR;
 }

@@ -8,6 +8,7 @@ import {
   type ReactNode,
   type SubmitEvent,
 } from 'react';
+import { withBase } from '#lib/base-path.ts';
 import { indentOf, markUnbreakable } from '#ui/CodeLines.tsx';
 import { Button } from '#ui/controls/index.ts';
 import { fetchCode } from '#ui/fetch-code.ts';
@@ -37,7 +38,6 @@ interface PredictionProps {
 /** Asks the reader to predict a result, with unlimited variants. */
 export function Prediction({ name, first, firstSeed }: PredictionProps): ReactNode {
   const [{ posed, seed }, setPosed] = useState({ posed: first, seed: firstSeed });
-  const revealedSeed = useRef<number>(undefined);
   function next({ currentTarget }: MouseEvent): void {
     void fetchCode(
       currentTarget,
@@ -47,9 +47,6 @@ export function Prediction({ name, first, firstSeed }: PredictionProps): ReactNo
   }
   const isReasoning = first.asked.kind === 'pick' && first.asked.isProse;
   function report(right: boolean): void {
-    // Checking reveals the answer, so a second attempt at the same variant proves nothing.
-    if (revealedSeed.current === seed) return;
-    revealedSeed.current = seed;
     document.dispatchEvent(new CustomEvent<PredictDetail>('predict', { detail: { question: name, right } }));
   }
   return (
@@ -61,6 +58,15 @@ export function Prediction({ name, first, firstSeed }: PredictionProps): ReactNo
       label={isReasoning ? 'Think it through' : 'Predict'}
       takesFocus={seed > firstSeed}
       onAnswer={report}
+      howToEarn={
+        isReasoning ? (
+          <>
+            To get credit, answer it again in <a href={withBase('/review/')}>the review</a>.
+          </>
+        ) : (
+          'To get credit, press “Try another”.'
+        )
+      }
     >
       {!isReasoning && (
         <Button onClick={next} suppressHydrationWarning>
@@ -77,7 +83,10 @@ interface QuestionFormProps {
   readonly posed: Posed;
   readonly label: string;
   readonly takesFocus: boolean;
+  /** Called for the first answer only. */
   readonly onAnswer: (isCorrect: boolean) => void;
+  /** Follows a correct answer that doesn't count, because the first was wrong. */
+  readonly howToEarn: ReactNode;
   /** Buttons shown after Check. */
   readonly children: ReactNode;
 }
@@ -90,14 +99,17 @@ export function QuestionForm({
   label,
   takesFocus,
   onAnswer,
+  howToEarn,
   children,
 }: QuestionFormProps): ReactNode {
   const { asked, given } = posed;
   const [answer, setAnswer] = useState(() => firstAnswer(posed));
   const [checked, setChecked] = useState<{ readonly answer: Answer; readonly turn: number }>();
+  const [wasFirstRight, setFirstRight] = useState<boolean>();
   const titleId = useId();
   const problem = checked && problemWith(asked, checked.answer);
   const isMarked = checked !== undefined && !problem;
+  const isCorrected = isMarked && wasFirstRight === false && isRight(asked, checked.answer, posed.answer);
 
   // The button that asked for this question has been unmounted, so the focus moves to the prompt.
   const prompt = useRef<HTMLParagraphElement>(null);
@@ -117,8 +129,11 @@ export function QuestionForm({
     const shown = readInputs(fieldset.current!) ?? answer;
     setAnswer(shown);
     setChecked({ answer: shown, turn: (checked?.turn ?? 0) + 1 });
-    if (problemWith(asked, shown)) return;
-    onAnswer(isRight(asked, shown, posed.answer));
+    // Checking reveals the answer, so a second attempt at the same variant proves nothing.
+    if (problemWith(asked, shown) || wasFirstRight !== undefined) return;
+    const isCorrect = isRight(asked, shown, posed.answer);
+    setFirstRight(isCorrect);
+    onAnswer(isCorrect);
   }
 
   function change(next: Answer): void {
@@ -168,6 +183,7 @@ export function QuestionForm({
         </div>
         <div role="status">
           {checked && <div key={checked.turn}>{problem ?? <Explanation posed={posed} attempt={checked.answer} />}</div>}
+          {isCorrected && <p className="control-label predict-credit">Only your first answer counts. {howToEarn}</p>}
         </div>
         {isMarked && <Evidence lines={[...(asked.hidesGiven ? given : []), ...posed.evidence]} />}
         <noscript>
