@@ -28,18 +28,29 @@ async function simulateCrash(job) {
   await stalled;
 }
 
+// Like a payment API, this records one charge per idempotency key.
+const charges = new Map();
+const isPaid = (id) => [...charges.values()].includes(id);
+const charge = ({ reference, key = crypto.randomUUID() }) =>
+  charges.set(key, reference);
+
 for (const withFix of [false, true]) {
   console.log(withFix ? '\nWith the fix:' : 'Without the fix:');
   await queue.obliterate({ force: true });
+  charges.clear();
 
   // #region shown
-  // Like a payment API, this records one charge per idempotency key.
-  const charges = new Set();
-  const charge = (key = crypto.randomUUID()) => charges.add(key);
-  const handler = ({ data }) =>
-    withFix ? charge(`charge-${data.order}`) : charge();
+  // Your database has a row for each payment that is due.
+  const rows = { 'pay-42': { id: 'pay-42', declines: 0 } };
 
-  await queue.add('yours', { order: 42 });
+  const handler = ({ data }) => {
+    const { id, declines } = rows[data.id];
+    if (!withFix) return charge({ reference: id });
+    if (isPaid(id)) return; // Asks the payment service.
+    return charge({ reference: id, key: `${id}-${declines}` });
+  };
+
+  await queue.add('yours', { id: 'pay-42' });
   const job = await takeJob();
   handler(job);
   await simulateCrash(job);

@@ -1,6 +1,6 @@
 // A payment fails after the charge. Adding it again does nothing, and
-// retrying it is safe because the handler sends an idempotency key.
-import { Queue, Worker } from 'bullmq';
+// retrying it is safe because the handler is idempotent.
+import { Queue, UnrecoverableError, Worker } from 'bullmq';
 
 const connection = {
   host: process.env.REDIS_HOST ?? '127.0.0.1',
@@ -13,25 +13,44 @@ if (!/^course-.+-demo$/.test(queue.name)) {
 }
 await queue.obliterate({ force: true });
 
+// Your database has a row for each payment that is due.
+const rows = { 'pay-42': { id: 'pay-42', declines: 0 } };
+const loadPayment = async (id) => rows[id];
+const saveDeclines = async (id, count) => (rows[id].declines = count);
+
+// Like a payment API, this records one charge per idempotency key.
+// Its first reply is lost.
+const charges = new Map();
+let requests = 0;
+const isPaid = async (id) => [...charges.values()].includes(id);
+async function charge({ reference, key = crypto.randomUUID() }) {
+  charges.set(key, reference);
+  if (++requests === 1) throw new Error('timed out');
+  return { declined: false };
+}
+
 const worker = new Worker(queue.name, handler, { connection });
 const failed = new Promise((resolve) => worker.once('failed', resolve));
 const completed = new Promise((resolve) => worker.once('completed', resolve));
 
 // #region shown
-// Like a payment API, this records one charge per idempotency key.
-const charges = new Set();
-const charge = (key = crypto.randomUUID()) => charges.add(key);
-
 async function handler(job) {
-  charge(`charge-${job.data.order}`);
-  if (job.attemptsStarted === 1) throw new Error('timed out');
+  const { id, declines } = await loadPayment(job.data.id);
+  if (await isPaid(id)) return; // Asks the payment service.
+
+  const key = `${id}-${declines}`;
+  const { declined } = await charge({ reference: id, key });
+  if (declined) {
+    await saveDeclines(id, declines + 1);
+    throw new UnrecoverableError('declined');
+  }
 }
 
-await queue.add('pay', { order: 42 }, { jobId: 'order-42' });
+await queue.add('pay', { id: 'pay-42' }, { jobId: 'pay-42' });
 await failed;
 
-await queue.add('pay', { order: 42 }, { jobId: 'order-42' });
-console.log('after adding again:', await queue.getJobState('order-42'));
+await queue.add('pay', { id: 'pay-42' }, { jobId: 'pay-42' });
+console.log('after adding again:', await queue.getJobState('pay-42'));
 
 for (const job of await queue.getFailed(0, 99)) {
   if (!job) continue;

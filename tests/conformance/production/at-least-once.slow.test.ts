@@ -278,8 +278,16 @@ describe('retrying', () => {
   });
 });
 
-test('the example charges twice without its idempotency key', async () => {
-  const source = readFileSync('examples/retry-a-payment.js', 'utf8').replace(/charge\(`.+`\)/, 'charge()');
-  const { lines } = await run({ ...DEFAULT_SETTINGS, files: [{ name: 'main', source }] });
-  expect(lines.at(-1)?.text).toBe('runs: 2, charges: 2');
+describe('the payment example', () => {
+  const source = readFileSync('examples/retry-a-payment.js', 'utf8');
+  const withoutLookup = source.replace(/^.*await isPaid.*\n/m, '');
+  const withoutEither = withoutLookup.replace('reference: id, key', 'reference: id');
+
+  test.each([
+    ['once without its lookup', withoutLookup, 1],
+    ['twice without its lookup or its key', withoutEither, 2],
+  ])('charges %s', async (_, edited, charges) => {
+    const { lines } = await run({ ...DEFAULT_SETTINGS, files: [{ name: 'main', source: edited }] });
+    expect(lines.at(-1)?.text).toBe(`runs: 2, charges: ${charges}`);
+  });
 });

@@ -30,7 +30,8 @@ test.each([
   ['removeOrphanedJobs()', /removeOrphanedJobs/, /lost jobs.*`wait` is short/],
   ['setGlobalRateLimit()', /setGlobalRateLimit/, /same duration/],
   ['migrating repeatable jobs', /(?:call|with) `removeRepeatableByKey/, /pending job/],
-  ['choosing an idempotency key', /\bsend(?:ing)? [^.]*idempotency key\W*(?:\(|\/Show)/, /order number/],
+  ['choosing an idempotency key', /\bsend(?:ing)? [^.]*idempotency key\W*(?:\(|\/Show)/, /identifies the payment/],
+  ['building a payment’s key', /an id for each payment/, /only after a decline.*look the payment up/],
   ['tagging a queue’s name', /\b(?:put|add) (?:a|the) .{0,30}tag.*\{mail\}/i, /\{app\}/],
   ['debouncing', /keepLastIfActive/, /5\.56.*5\.72/],
   [

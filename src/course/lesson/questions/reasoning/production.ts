@@ -59,13 +59,13 @@ expect(bank.charges).toHaveLength(1);`,
 
   'refund-twice': reasoning({
     prompt:
-      'The payment service ignores any request whose `idempotencyKey` it has seen before. Even so, a customer was refunded twice after a worker crashed in this handler. Which change prevents that without ever losing a refund?',
+      'The payment service won’t act twice on the same `idempotencyKey`. Even so, a customer was refunded twice after a worker crashed in this handler. Which change prevents that without ever losing a refund?',
     listing: `async function handler(job) {
   const { returnId, amount } = job.data;
   const idempotencyKey = crypto.randomUUID();
   await payments.refund({ amount, idempotencyKey });
 }`,
-    answer: 'Build the key from `returnId` alone, with no random part.',
+    answer: 'Build the key from `returnId` instead of from a random value.',
     why: 'Line 3 makes a new key on every run, so the second run looks like a different refund. The key has to identify the work, and be the same each time.',
     mistakes: {
       'Add the job with a `jobId` built from `returnId`, so that it is unique.':
