@@ -1,10 +1,34 @@
-/** The advice on cancelling and rescheduling a delayed job, on a queue that already holds data. */
+/** The advice on cancelling and rescheduling a job, on a queue that already holds data. */
+import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { BULLMQ_VERSIONS, LivedInQueue } from '../../helpers/lived-in-queue.ts';
 
 const HOUR = 3_600_000;
 
-describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
+const require = createRequire(import.meta.url);
+const PACKAGES = { pinned: 'bullmq', '5.81.6': 'bullmq-5', newest: 'bullmq-newest' };
+
+/** A handler whose first attempt reports progress, works until it is aborted, and then does what the job's name says. */
+const handlerSource = (version: string) => `
+  const { setTimeout } = require('node:timers/promises');
+  const { UnrecoverableError } = require(${JSON.stringify(require.resolve(PACKAGES[version]))});
+  module.exports = async (job, token, signal) => {
+    if (job.attemptsMade > 0) return 'retried';
+    try {
+      await Promise.all([setTimeout(${HOUR}, null, { signal }), job.updateProgress(1)]);
+    } catch (error) {
+      if (job.name === 'rethrow') throw error;
+      if (job.name === 'give up') throw new UnrecoverableError('cancelled');
+    }
+    return 'carried on';
+  };
+`;
+
+describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
   let app: LivedInQueue;
   beforeAll(async () => {
     app = await LivedInQueue.start(bullmq);
@@ -70,6 +94,40 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
   test('job.remove() throws for a running job', async () => {
     const job = await app.queue.getJob('active-1');
     expect(await app.changesFrom(() => expect(job.remove()).rejects.toThrow('locked'))).toEqual({});
+  });
+
+  describe.each(['an ordinary', 'a sandboxed'])('cancelJob() with %s handler', (kind) => {
+    let file: string;
+    beforeAll(() => {
+      const folder = mkdtempSync(join(tmpdir(), 'cancel-job-'));
+      file = join(folder, 'handler.cjs');
+      writeFileSync(file, handlerSource(version));
+      return () => rmSync(folder, { recursive: true });
+    });
+
+    test.each([
+      ['ignores the signal', 'carry on', 'completed', { attemptsMade: 1, returnvalue: 'carried on' }],
+      [
+        'throws the abort error',
+        'rethrow',
+        'completed',
+        { attemptsMade: 2, returnvalue: 'retried', failedReason: 'The operation was aborted' },
+      ],
+      ['throws an UnrecoverableError', 'give up', 'failed', { attemptsMade: 1, failedReason: 'cancelled' }],
+    ])('leaves the outcome to a handler that %s', async (_, name, state, outcome) => {
+      await app.dropBacklog();
+      await app.queue.add(name, {}, { jobId: 'export', attempts: 3 });
+      const handler = kind === 'a sandboxed' ? file : require(file);
+      const [worker, other] = [app.startWorker(handler), app.startWorker(handler, { autorun: false })];
+      await once(worker, 'progress');
+
+      const finished = once(worker, state);
+      expect(other.cancelJob('export')).toBe(false);
+      expect(worker.cancelJob('export')).toBe(true);
+      await finished;
+      expect(await app.queue.getJobState('export')).toBe(state);
+      expect(await app.queue.getJob('export')).toMatchObject(outcome);
+    });
   });
 
   test('removing a completed job frees its id for a new delayed job', async () => {
