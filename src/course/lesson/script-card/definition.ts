@@ -39,6 +39,6 @@ export interface CardDefinition extends Pick<Walkthrough, 'title' | 'file' | 'sc
   readonly tones?: Readonly<Record<string, Tone>>;
   /** How EchoMQ names the script's keys. */
   readonly echomqKeys?: string;
-  /** Where EchoMQ gets a different result: a sentence with one link. */
+  /** Where EchoMQ gets a different result: a sentence that links to the explanation. */
   readonly difference?: string;
 }

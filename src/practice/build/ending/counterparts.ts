@@ -37,6 +37,6 @@ export const COUNTERPARTS: readonly Counterpart[] = [
     yours: 'Expired leases',
     scripts: ['moveStalledJobsToWait-9'],
     echomq: ['move_stalled_jobs_to_wait'],
-    note: 'BullMQ’s periodic check requeues the active jobs whose lock has expired, but EchoMQ 1.3.0 [doesn’t recover them](/production/at-least-once/#bullmqs-lease-is-a-lock).',
+    note: 'BullMQ’s periodic check requeues the active jobs whose lock has expired, but in [EchoMQ 1.3.0](/measured-on/#echomq), they [aren’t recovered](/production/at-least-once/#bullmqs-lease-is-a-lock).',
   },
 ];

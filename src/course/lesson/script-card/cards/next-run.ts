@@ -36,5 +36,5 @@ export const card: CardDefinition = {
     },
   ],
   difference:
-    'EchoMQ 1.3.0 [ignores a cron pattern and runs the job every second](/r4-02/cron-or-interval/#echomq-runs-cron-jobs-every-second).',
+    'In [EchoMQ 1.3.0](/measured-on/#echomq), the worker [ignores a cron pattern and runs the job every second](/r4-02/cron-or-interval/#echomq-runs-cron-jobs-every-second).',
 };

@@ -38,5 +38,6 @@ export const card: CardDefinition = {
       ],
     },
   ],
-  difference: 'Avoid `promote/3` in EchoMQ 1.3.0, where it [can lose the job](#how-echomq-differs).',
+  difference:
+    'Avoid `promote/3` in [EchoMQ 1.3.0](/measured-on/#echomq), where it [can lose the job](#how-echomq-differs).',
 };
