@@ -192,16 +192,19 @@ async function replaceFlow(queue: Queue, flow: FlowRecord): Promise<void> {
 
 const PAGE_SIZE = 100;
 
-/** “Delete many delayed jobs” in `busy.mdx`, for a reader who wants none of them. */
-export async function deleteDelayedJobs(queue: Queue): Promise<void> {
+/** “Delete many delayed jobs” in `busy.mdx`, for a reader who wants none of the jobs that `getter` lists. */
+export async function deleteListedJobs(
+  queue: Queue,
+  getter: 'getDelayed' | 'getWaiting' | 'getPrioritized',
+): Promise<void> {
   const ids: string[] = [];
   for (let start = 0; ; start += PAGE_SIZE) {
-    const page = await queue.getDelayed(start, start + PAGE_SIZE - 1);
+    const page = await queue[getter](start, start + PAGE_SIZE - 1);
     if (page.length === 0) break;
     ids.push(...page.filter((job) => !job.repeatJobKey && !job.parentKey).map((job) => job.id!));
   }
   for (const id of ids) await queue.remove(id);
-  if (ids.length > 0) await deleteDelayedJobs(queue);
+  if (ids.length > 0) await deleteListedJobs(queue, getter);
 }
 
 /** Clearing the backlog in `skip-late-job.mdx`. */

@@ -21,7 +21,7 @@ import { RealRedis } from '../../helpers/real-redis.ts';
 import { applyFix, loadRecipe } from '../../helpers/recipe.ts';
 import {
   cancelFlow,
-  deleteDelayedJobs,
+  deleteListedJobs,
   recreateScheduler,
   recreateWithinLimit,
   removeExpiredJobs,
@@ -296,8 +296,11 @@ const SCHEDULERS: readonly Advice[] = [
       app.queue.upsertJobScheduler('hourly', INTERVAL, { ...TEMPLATE, opts: { ...TEMPLATE.opts, priority: 1000 } }),
   },
   {
-    title: 'drain() and clean() leave the schedule running',
-    says: { 'note schedule-wont-go-away': '`drain()` and `clean()` skip its next job' },
+    title: 'drain() and clean() leave a schedule running if its run is delayed',
+    says: {
+      'note schedule-wont-go-away': '`drain()` and `clean()` don’t remove it',
+      'note zrem-kills-schedule': '`drain()` spares a delayed run',
+    },
     follow: () => app.queue.drain(true).then(() => cleanInBatches(0, 'delayed')),
     outcome: { plain: [], flow: [] },
   },
@@ -798,8 +801,17 @@ const CLEANING: readonly Advice[] = [
       'lesson r4-01/promote-one-by-name': 'Cancel it with `queue.remove(id)`',
     },
     flow: orderFlow({}, DELAYED),
-    follow: () => deleteDelayedJobs(app.queue),
+    follow: () => deleteListedJobs(app.queue, 'getDelayed'),
     outcome: { plain: ['urgent', 'welcome'] },
+  },
+  {
+    title: 'waiting jobs are deleted individually, which spares the flow and the scheduler',
+    says: { 'note busy': '`getWaiting()` and `getPrioritized()` for waiting jobs' },
+    schedule: { every: HOUR },
+    async follow() {
+      for (const getter of ['getWaiting', 'getPrioritized'] as const) await deleteListedJobs(app.queue, getter);
+    },
+    outcome: { plain: ['later'], scheduler: ['00:10', '01:10', '02:10'] },
   },
   {
     title: 'expired jobs are removed from outside the handler, which spares the flow and the scheduler',

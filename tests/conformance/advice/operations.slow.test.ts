@@ -13,7 +13,7 @@ import {
   TENANTS,
 } from '../../helpers/lived-in-queue.ts';
 import { loadRecipe } from '../../helpers/recipe.ts';
-import { deleteDelayedJobs } from '../../helpers/remedies.ts';
+import { deleteListedJobs } from '../../helpers/remedies.ts';
 import { ADVICE_TEXT } from './advice-text.ts';
 
 const HOUR = 3_600_000;
@@ -186,21 +186,50 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
       expect(ADVICE_TEXT.get('note busy')).toContain(
         'deletes waiting jobs, but it keeps delayed ones unless you pass `true`',
       );
-      // While a scheduler's run is waiting, drain() trims the wrong ids from the list.
-      for (const id of Object.keys(OVERDUE)) await redis.lrem('bull:mail:wait', 1, await nextRunOf(id));
+      const runs = await Promise.all(Object.keys(OVERDUE).map(nextRunOf));
       expect(await app.changesFrom(() => queue.drain())).toEqual({
         ...everyJob('wait', 'wait → gone'),
         ...everyJob('prioritized', 'prioritized → gone'),
+        // It means to keep the schedulers' runs, but keeps the same number of ids from the front of the queue instead.
+        ...each(runs, 'wait → stored'),
+        ...each(['wait-0', 'wait-1'], 'edited'),
       });
       expect(await app.changesFrom(() => queue.drain(true))).toMatchObject(everyJob('delayed', 'delayed → gone'));
     });
 
-    test('clean() deletes no delayed job while schedulers’ runs fill its first batch', async () => {
-      expect(await queue.clean(0, 1000, 'delayed')).toEqual([]);
+    test('clean() with a limit deletes no delayed job while schedulers’ runs fill its first batch', async () => {
+      expect(ADVICE_TEXT.get('note busy')).toContain('With a limit, it only looks at the first batch');
+      expect(await queue.clean(0, TENANTS, 'delayed')).toEqual([]);
+      expect(await app.changesFrom(() => queue.clean(0, 0, 'delayed'))).toMatchObject(
+        everyJob('delayed', 'delayed → gone'),
+      );
+    });
+
+    test.each([
+      ['getWaiting', 'wait'],
+      ['getPrioritized', 'prioritized'],
+    ] as const)('deleting the jobs that %s() lists empties only %s, and spares schedulers', async (getter, state) => {
+      expect(await app.changesFrom(() => deleteListedJobs(queue, getter))).toEqual(everyJob(state, `${state} → gone`));
+    });
+
+    test('deleting waiting jobs reaches those that a worker shifts onto an earlier page', async () => {
+      const worker = app.startWorker();
+      const getWaiting = queue.getWaiting.bind(queue);
+      const spy = vi.spyOn(queue, 'getWaiting').mockImplementationOnce(async (...range) => {
+        const page = await getWaiting(...range);
+        await worker.getNextJob('token');
+        return page;
+      });
+      onTestFinished(() => spy.mockRestore());
+      expect(await app.changesFrom(() => deleteListedJobs(queue, 'getWaiting'))).toEqual({
+        ...everyJob('wait', 'wait → gone'),
+        'mail:wait-0': 'wait → active',
+        'mail:wait-0:lock': 'new → stored',
+      });
     });
 
     test('deleting delayed jobs individually reaches them all, and spares schedulers and flows', async () => {
-      expect(await app.changesFrom(() => deleteDelayedJobs(queue))).toEqual({
+      expect(await app.changesFrom(() => deleteListedJobs(queue, 'getDelayed'))).toEqual({
         ...everyJob('delayed', 'delayed → gone'),
         'mail:sync': 'delayed → gone',
         'mail:de:sync': 'stored → gone',

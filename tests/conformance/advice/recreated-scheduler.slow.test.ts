@@ -1,4 +1,4 @@
-/** How “Recreate a scheduler” treats `limit`, `startDate` and `immediately`, with a worker running and a fake clock. */
+/** How restarts and repairs treat a schedule's `limit`, `startDate` and `immediately`, with a worker and a fake clock. */
 import * as four from 'bullmq-4';
 import * as five from 'bullmq-5';
 import { afterEach, beforeEach, describe, expect, vi } from 'vitest';
@@ -56,6 +56,26 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
       await restart(shop);
       expect(await runUntil(11)).toEqual(hours);
     });
+
+    test.for([false, true])(
+      'stops if drain(%s) finds its run behind other jobs, until it is recreated',
+      async (includesDelayed, { shop, runUntil }) => {
+        await add(shop);
+        await runUntil(2.5);
+        // The 03:00 run becomes due during the first job, and joins the queue behind the third.
+        const steps = { first: () => vi.setSystemTime(timeAt(3)), second: () => shop.queue.drain(includesDelayed) };
+        const started = [];
+        shop.onStart = ({ name }) => started.push(name) && steps[name]?.();
+        await shop.queue.addBulk(['first', 'second', 'third'].map((name) => ({ name, data: {} })));
+        await shop.untilIdle();
+        expect(started).toEqual(['first', 'second', undefined]);
+        expect(await runUntil(5.5)).toEqual([1, 2]);
+
+        await recreate(shop);
+        await restart(shop);
+        expect(await runUntil(10)).toEqual([1, 2, 6, 7, 8]);
+      },
+    );
 
     test('gets its full limit back at the next restart if the code still has it', async ({ shop, runUntil }) => {
       await add(shop);
