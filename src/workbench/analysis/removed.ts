@@ -64,7 +64,9 @@ export const REMOVED_METHODS: Readonly<Partial<Record<ClassName, Advice>>> = {
         'Use `new Worker(queueName, processor, { connection })`, with any `concurrency` as an option. A worker takes jobs of every name, so branch on `job.name`.',
       ),
     ),
-    empty: bullOnly('Use `drain()` instead, which keeps delayed jobs unless you pass `true`.'),
+    empty: bullOnly(
+      'The equivalent is `drain()`, which keeps delayed jobs unless you pass `true`. Avoid it in production, because it can stop a schedule.',
+    ),
     isReady: bullOnly('Use `waitUntilReady()` instead.'),
     getRepeatableJobs: withScheduleWarning(missing('Use `getJobSchedulers()` instead.')),
     removeRepeatable: withScheduleWarning(removeByKey),
