@@ -308,6 +308,9 @@ const SCHEDULERS: readonly Advice[] = [
     title: 'unwanted schedules are removed, including both patterns of a job from BullMQ 5',
     says: {
       'note schedule-wont-go-away': '`queue.getJobSchedulers()` and call `queue.removeJobScheduler(key)`',
+      // Its cases are in `recreated-scheduler.slow.test.ts`.
+      'note limit-begins-anew':
+        'save the `repeatJobKey`…`key` from `getJobSchedulers()`. Skip the add whenever that key is listed…call `removeJobScheduler(key)` first',
     },
     async follow() {
       await app.queue.upsertJobScheduler('copy', HOURLY, TEMPLATE);

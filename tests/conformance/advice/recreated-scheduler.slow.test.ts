@@ -19,6 +19,7 @@ const ON_TIME = [1, 2, 3, 4, 5];
 const OVERRUN = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
 const upsertIfChanged = loadRecipe('fix-upsert-if-changed');
+const listKeys = async ({ queue }) => (await queue.getJobSchedulers()).map(({ key }) => key);
 
 /** Returns a function that advances the clock to an hour of the day, and lists the hours of the instalments so far. */
 function createClock({ queue, worker }) {
@@ -254,4 +255,69 @@ describe.each([
       expect(await runUntil(11)).toEqual(hours);
     });
   });
+});
+
+describe.each([HOURLY, { every: HOUR }])('a job in BullMQ 5 with a limit of five and repeat: %j', (schedule) => {
+  const repeat = { ...schedule, limit: LIMIT };
+  const test = deploymentTest.extend({
+    async shop({ app }, provide) {
+      app.bullmq = five;
+      const server = await app.server();
+      await provide({ queue: app.queue(direct(server)), worker: app.worker(direct(server)) });
+    },
+    runUntil: async ({ shop }, provide) => provide(createClock(shop)),
+  });
+  const add = async ({ queue }, changes = {}) =>
+    (await queue.add(TEMPLATE.name, TEMPLATE.data, { ...TEMPLATE.opts, repeat: { ...repeat, ...changes } }))
+      .repeatJobKey;
+  const restart = async (shop, key, changes = {}) => (await listKeys(shop)).includes(key) || add(shop, changes);
+
+  test('runs seven times if it is passed to upsertIfChanged(), because its limit isn’t stored', async ({
+    shop,
+    runUntil,
+  }) => {
+    const key = await add(shop);
+    await runUntil(2.5);
+    expect((await shop.queue.getJobScheduler(key)).limit).toBeUndefined();
+    await upsertIfChanged(shop.queue, key, repeat, TEMPLATE);
+    expect(await runUntil(10)).toHaveLength(2 + LIMIT);
+  });
+
+  test('starts again if a restart adds it after its last run', async ({ shop, runUntil }) => {
+    await add(shop);
+    await runUntil(5.5);
+    await add(shop);
+    expect(await runUntil(12)).toHaveLength(2 * LIMIT);
+  });
+
+  test('runs five times if each restart skips the add, even after its last run', async ({ shop, runUntil }) => {
+    const key = await add(shop);
+    for (const hour of [0.5, 2.5, 5.5, 7.5]) {
+      await runUntil(hour);
+      expect(await listKeys(shop)).toEqual([key]);
+      await restart(shop, key);
+    }
+    expect(await runUntil(9)).toEqual(ON_TIME);
+  });
+
+  test.for([
+    ['its limit', { limit: 1 }, [1, 2, 3]],
+    [
+      'its interval',
+      { limit: 3, ...(schedule.every ? { every: 2 * HOUR } : { pattern: '0 */2 * * *' }) },
+      [1, 2, 4, 6, 8],
+    ],
+  ])(
+    'follows only the new schedule if it is removed before %s changes',
+    async ([, changes, hours], { shop, runUntil }) => {
+      const oldKey = await add(shop);
+      await runUntil(2.5);
+      await shop.queue.removeJobScheduler(oldKey);
+      const key = await add(shop, changes);
+      await runUntil(4.5);
+      await restart(shop, key, changes);
+      expect(await runUntil(11)).toEqual(hours);
+      expect(await listKeys(shop)).toEqual([key]);
+    },
+  );
 });
