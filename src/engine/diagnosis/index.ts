@@ -14,7 +14,7 @@ export {
   type InspectionResult,
   type KeySummary,
 } from './inspection.ts';
-export { MESSAGES } from './messages/table.ts';
+export { MESSAGES, type KnownMessage } from './messages/table.ts';
 export { cleanLogText } from './parse/clean.ts';
 export { CLI, parseCliArguments } from './parse/commands/cli-options.ts';
 export { shellWords } from './parse/commands/shell-words.ts';
@@ -42,7 +42,7 @@ export { scoreArguments } from './pitfalls/score-arguments.ts';
 export { findUnitMismatch, scoreBounds } from './pitfalls/units.ts';
 export { ABORTED_EXEC } from './pitfalls/watch.ts';
 export { decodePriority } from './rules/score-formats.ts';
-export { TROUBLES } from './rules/troubles.ts';
+export { isTimeInSeconds, TROUBLES } from './rules/troubles.ts';
 export type { Vital } from './verdict/vitals.ts';
 export { hasCredential, SECRET } from './share/credentials.ts';
 export type { ShareRequest } from './share/index.ts';

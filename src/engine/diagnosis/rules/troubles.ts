@@ -38,7 +38,7 @@ export const MAX_LATENESS = MINUTE;
 const FAR_AHEAD = 2 * 365 * DAY;
 
 /** Whether a delay is, to within a day, the time at which the job was added, in seconds. That comes to about 3 weeks. */
-const isTimeInSeconds = ({ delay = 0, timestamp = Infinity }: Job): boolean =>
+export const isTimeInSeconds = ({ delay = 0, timestamp = Infinity }: Pick<Job, 'delay' | 'timestamp'>): boolean =>
   delay % MINUTE !== 0 && delay * SECOND >= timestamp - SECOND && delay * SECOND <= timestamp + DAY;
 
 /** The faults that are marked on single jobs. Their names are released anchors on the inspector’s page. */

@@ -4,6 +4,7 @@ import { LESSONS, LIMITS, type JobRecord, type Run } from '#engine/runtime/index
 import { describeTimeAfterRun } from '#workbench/timeline/clock.ts';
 import type { Note } from './note.ts';
 import { hasStarted } from './queues.ts';
+import { findDelayMistake } from './timestamp-delays.ts';
 
 interface Pending {
   readonly job: JobRecord;
@@ -16,7 +17,7 @@ export function noteDueJobs(run: Run): Note[] {
   if (result.record.jobsEndAt !== undefined) return [];
   const hasRunOut = result.endedAt >= spec.duration;
   if (!hasRunOut && result.errors.length > 0) return [];
-  const pending = findPending(run);
+  const pending = findPending(run).filter(({ job }) => !findDelayMistake(run, job));
   const [first, last] = [pending[0], pending.at(-1)];
   if (!first || !last) return [];
 

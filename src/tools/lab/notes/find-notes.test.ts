@@ -181,6 +181,19 @@ describe('jobs that are not due yet', () => {
     expect(await notesOn(WORKER + delayed(delay))).toMatchObject([{ text: saying('at most 31 days'), reruns: [] }]);
   });
 
+  test.each([
+    ['Date.now() + 5000', 'warning'],
+    ['Math.floor(Date.now() / 1000) + 5', 'info'],
+  ])('says that a delay of %s looks like a timestamp', async (delay, level) => {
+    const notes = await notesOn(`${WORKER}\nawait queue.add('remind', {}, { delay: ${delay} });`);
+    expect(notes).toMatchObject([{ level, text: saying('`remind` looks like a timestamp'), place: { line: 3 } }]);
+  });
+
+  test('still offers a longer run for the other delayed jobs', async () => {
+    const notes = await notesOn(WORKER + delayed('Date.now()') + delayed(HOUR));
+    expect(notes).toMatchObject([{ text: saying('timestamp') }, { reruns: [{ label: 'Run until it is due' }] }]);
+  });
+
   test('offers no longer run if the program has exited', async () => {
     expect(await notesOn(`${WORKER} ${delayed(HOUR)} await sleep(100); process.exit();`)).toMatchObject([
       { text: saying('The program ended before'), status: undefined, reruns: [] },
@@ -543,5 +556,33 @@ describe('a scheduler’s surviving job', () => {
     `${WEEKLY} await queue.drain(true); await queue.removeJobScheduler('weekly');`,
   ])('is not mentioned after %s', async (source) => {
     expect(await ofKind('kept', source)).toEqual([]);
+  });
+});
+
+describe('an error that the inspector knows', () => {
+  const UNKNOWN_BACKOFF = `const worker = new Worker('mail', async () => { throw new Error('refused'); }, { connection });
+    await queue.add('a', {}, { attempts: 3, backoff: { type: 'custom' } });`;
+
+  test('comes before the stalls that it causes, and no note sends the reader to them', async () => {
+    const notes = await notesOn(UNKNOWN_BACKOFF, { duration: 10 * MINUTE });
+    expect(notes).toMatchObject([{ level: 'warning', text: saying('settings.backoffStrategy') }, { kind: 'failure' }]);
+    for (const { lesson } of notes) expect(lesson.path).toContain('/r4-04/exponential-backoff/');
+  });
+
+  test('is explained if it was uncaught', async () => {
+    expect(await notesOn(`new Worker('mail', async () => {});`)).toMatchObject([
+      { level: 'warning', text: saying('wasn’t given a connection') },
+    ]);
+  });
+
+  test('is only information if the program logs it as ordinary output', async () => {
+    const notes = await notesOn(`${UNKNOWN_BACKOFF} worker.on('error', (error) => console.log(error.message));`);
+    expect(notes).toMatchObject([{ level: 'info', text: saying('settings.backoffStrategy') }]);
+  });
+
+  test('does not blame the Redis address for a disconnection that the reader added', async () => {
+    const faults = [{ kind: 'disconnect', process: 'a.js', at: 1000, ms: 5000 }];
+    const source = `${WORKER} await queue.add('a', {}); queue.on('error', console.error);`;
+    expect(await notesOn(source, { faults })).toEqual([]);
   });
 });

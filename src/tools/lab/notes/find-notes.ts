@@ -10,9 +10,11 @@ import { noteErrors } from './errors.ts';
 import { noteFailures } from './failures.ts';
 import { findOnlyLine } from './find-line.ts';
 import { noteRemovals, noteUntriedFailures, noteUnusedBackoff } from './job-options.ts';
+import { noteKnownErrors } from './known-errors.ts';
 import { noteAddsNotRun } from './not-run.ts';
 import type { Note } from './note.ts';
 import { noteQueues } from './queues.ts';
+import { noteTimestampDelays } from './timestamp-delays.ts';
 
 const MAX_PER_KIND = 5;
 /** By convention, a program that handles SIGINT or SIGTERM exits with 128 plus the signal's number. */
@@ -20,6 +22,7 @@ const SIGNAL_EXIT_CODES = new Set([130, 143]);
 
 const FINDERS = [
   noteErrors,
+  noteKnownErrors,
   noteExits,
   noteAddsNotRun,
   noteQueues,
@@ -27,6 +30,7 @@ const FINDERS = [
   noteUntriedFailures,
   noteUnusedBackoff,
   noteNotices,
+  noteTimestampDelays,
   noteDueJobs,
   noteDuplicates,
   noteRemovals,
@@ -34,7 +38,7 @@ const FINDERS = [
 
 /** The notes on a run, warnings first. A run that was stopped has no result, so only its source is checked. */
 export function findNotes(spec: RunSpec, result: RunResult | undefined): Note[] {
-  const notes = [...noteOptions(spec), ...(result ? noteRun({ spec, result }) : [])];
+  const notes = redirectStalls([...noteOptions(spec), ...(result ? noteRun({ spec, result }) : [])]);
   const ordered = (['warning', 'info'] as const).flatMap((level) => notes.filter((note) => note.level === level));
   return [...group(ordered, ({ level, kind }) => `${level} ${kind}`).values()].flatMap(shorten);
 }
@@ -49,6 +53,14 @@ function noteRun(run: Run): Note[] {
     // Code that is nested thousands of levels deep overflows the stack, but most notes only need the record.
     return findWith([]);
   }
+}
+
+/** A worker's error leaves its job active until it stalls, so advice about stalls would only lead away from the error. */
+function redirectStalls(notes: readonly Note[]): readonly Note[] {
+  const cause = notes.find(({ level, kind }) => level === 'warning' && kind === 'known-error');
+  return notes.map((note) =>
+    cause && note.lesson === LESSONS.stalledTooOften ? { ...note, lesson: cause.lesson } : note,
+  );
 }
 
 function shorten(notes: readonly Note[]): readonly Note[] {

@@ -21,6 +21,7 @@ export interface Note {
     | 'kept'
     | 'unawaited'
     | 'duplicate'
+    | 'known-error'
     | 'failure'
     | 'backoff'
     | 'due'
