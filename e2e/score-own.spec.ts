@@ -16,6 +16,13 @@ async function setTopPriority(page: Page, top: string, name = 'priority'): Promi
   await page.keyboard.press('Escape');
 }
 
+/** Edits the formula, by replacing everything after its first word. `fill` would replace the whole line. */
+async function editAfterFirstWord(page: Page, rest: string): Promise<void> {
+  await fieldOf(page).focus();
+  await fieldOf(page).evaluate((field) => field.setSelectionRange(field.value.search(/\W/), field.value.length));
+  await page.keyboard.insertText(rest);
+}
+
 test.beforeEach(async ({ page }) => {
   await page.goto('/score/#your-own');
   await expect(resultOf(page, 'solved')).toContainText('None found');
@@ -74,8 +81,42 @@ test('keeps a suggestion’s unit as a guess, until the formula is edited', asyn
   await page.reload();
   await expect(resultOf(page, 'solved')).toContainText('if timestamp is in milliseconds');
   await expect(partOf(page, /^seconds for timestamp \(guessed\)$/)).toBeVisible();
-  await fieldOf(page).fill('points * 1e9 + (9999999999999 - timestamp)');
+  await editAfterFirstWord(page, ' * 1e9 + (9999999999999 - timestamp)');
   await expect(resultOf(page, 'failed')).toContainText('timestamp spills into points');
+});
+
+test('a formula that replaces the whole line starts from fresh guesses, and the earlier one is kept', async ({
+  page,
+}) => {
+  const first = 'priority * 1e13 + Date.now()';
+  const confirmed = [partOf(page, /^lowest priority[^(]*$/), partOf(page, /^1 to 77 for priority$/)];
+  await fieldOf(page).fill(first);
+  await partOf(page, /^lowest priority/).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Confirm' }).click();
+  await setTopPriority(page, '77');
+  await editAfterFirstWord(page, ' * 1e13 + Date.now() ');
+  await page.keyboard.press('Backspace');
+  for (const part of confirmed) await expect(part).toBeVisible();
+
+  for (const text of ['level * 1e12 - Date.now()', 'Date.now() + delay', 'priority * 1e13 - Date.now()']) {
+    await page.evaluate((formula) => navigator.clipboard.writeText(formula), text);
+    await fieldOf(page).selectText();
+    await page.keyboard.press('ControlOrMeta+V');
+    await expect(fieldOf(page)).toHaveValue(text);
+    await expect(resultOf(page, 'solved')).toBeVisible();
+    for (const part of confirmed) await expect(part).toHaveCount(0);
+    await page.keyboard.press('ControlOrMeta+Z');
+    await expect(fieldOf(page)).toHaveValue(first);
+    for (const part of confirmed) await expect(part).toBeVisible();
+  }
+
+  await fieldOf(page).selectText();
+  await page.keyboard.type('Date.now() + delay');
+  await expect(resultOf(page, 'solved')).toBeVisible();
+  await page.reload();
+  await page.getByRole('combobox', { name: 'Your versions' }).selectOption({ index: 1 });
+  await expect(fieldOf(page)).toHaveValue(first);
+  for (const part of confirmed) await expect(part).toBeVisible();
 });
 
 test('gives a plain pass only after every guess is confirmed', async ({ page }) => {
@@ -152,21 +193,21 @@ test('a link leaves out a login and an earlier formula’s constant, and gives t
   await fieldOf(page).fill('priority * ACME_STEP + now');
   await constant.fill('987654');
   const recipient = await browser.newPage();
-  for (const [text, result] of [
-    ['priority * 1e13 + now # see redis://admin:hunter2@db', 'solved'],
-    ['new Redis("redis://admin:hunter2@db")', 'invalid'],
+  for (const [rest, result] of [
+    [' * 1e13 + now # see redis://admin:hunter2@db', 'solved'],
+    [' = new Redis("redis://admin:hunter2@db")', 'invalid'],
   ] as const) {
-    await fieldOf(page).fill(text);
+    await editAfterFirstWord(page, rest);
     await expect(resultOf(page, result)).toBeVisible();
     await page.getByRole('button', { name: 'Copy link' }).click();
     const link = await page.evaluate(() => navigator.clipboard.readText());
     expect(link).not.toMatch(/ACME|987654|admin|hunter2/);
-    await expect(fieldOf(page)).toHaveValue(text);
+    await expect(fieldOf(page)).toHaveValue(`priority${rest}`);
     await recipient.goto(link);
     await expect(resultOf(recipient, result)).toHaveText((await resultOf(page, result).textContent())!);
   }
   await recipient.close();
-  await fieldOf(page).fill('priority * ACME_STEP + now');
+  await editAfterFirstWord(page, ' * ACME_STEP + now');
   await expect(constant).toHaveValue('987654');
 });
 

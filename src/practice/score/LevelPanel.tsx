@@ -11,7 +11,7 @@ import { findEnding } from './levels/ending.ts';
 import { isSolution, judgeText, LEVELS, type Level } from './levels/levels.ts';
 import type { Outcome } from './levels/outcome.ts';
 import { Onward } from './Onward.tsx';
-import { ScoreCard, type Status } from './ScoreCard.tsx';
+import { ScoreCard, titleVersion, type Status } from './ScoreCard.tsx';
 import { readSavedText, useFormulaText } from './use-formula-text.ts';
 import { useJudgement } from './use-judgement.ts';
 import { usePictures } from './use-pictures.ts';
@@ -92,9 +92,9 @@ export function LevelPanel({ level, linked, solved }: LevelPanelProps): ReactNod
         playback={playback}
         step={pops}
         text={formula.text}
-        onChange={(text, version) => {
+        onChange={({ text, needsVersion }) => {
           setTyped(text);
-          if (version) formula.replace(text, version);
+          if (needsVersion) formula.replace(text, titleVersion(text));
           else formula.edit(text);
         }}
         onUndo={formula.undo}

@@ -6,7 +6,7 @@ import type { Playback } from '#ui/figure/use-playback.ts';
 import { Prose } from '#ui/Prose.tsx';
 import { useHydrated } from '#ui/use-page.ts';
 import { useUndoGuard } from '#ui/use-undo-guard.ts';
-import { useId, useRef, type ReactNode, type SyntheticEvent } from 'react';
+import { useEffect, useId, useRef, type ChangeEvent, type ReactNode, type SyntheticEvent } from 'react';
 import { flushSync } from 'react-dom';
 import { nameOf } from './drawing/Line.tsx';
 import { ScoreStage } from './drawing/ScoreStage.tsx';
@@ -30,6 +30,22 @@ export interface Status {
   readonly isWarning?: boolean | undefined;
 }
 
+export interface FormulaEdit {
+  readonly text: string;
+  /** Whether nothing of the old text is left. */
+  readonly isWhole: boolean;
+  /** Whether it is the browser's undo or redo. */
+  readonly isUndo: boolean;
+  /** Whether it removes text that the browser can't bring back. */
+  readonly needsVersion: boolean;
+}
+
+/** The title of the version that starts with this text. */
+export const titleVersion = (text: string): string => (text === '' ? 'After clear' : 'New formula');
+
+const isAllSelected = ({ value, selectionStart, selectionEnd }: HTMLInputElement): boolean =>
+  (value.slice(0, selectionStart!) + value.slice(selectionEnd!)).trim() === '';
+
 interface ScoreCardProps {
   /** In a string, backticks mark code. */
   readonly goal: ReactNode;
@@ -39,8 +55,7 @@ interface ScoreCardProps {
   readonly playback: Playback<Picture>;
   readonly step: number;
   readonly text: string;
-  /** @param version a title for the new text, if the old one must be kept because the browser can't bring it back */
-  readonly onChange: (text: string, version?: string) => void;
+  readonly onChange: (edit: FormulaEdit) => void;
   /** Called when the browser has no more typing to undo. */
   readonly onUndo: (() => void) | undefined;
   /** The variables and the other keys that can be tapped on a phone. */
@@ -75,6 +90,14 @@ export function ScoreCard(props: ScoreCardProps): ReactNode {
   const figure = useRef<HTMLElement>(null);
   const field = useRef<HTMLInputElement>(null);
   useUndoGuard(field, props.onUndo);
+  const wasAllSelected = useRef(false);
+  useEffect(() => {
+    const input = field.current!;
+    // React's `onBeforeInput` misses deletions.
+    const readSelection = (): void => void (wasAllSelected.current = isAllSelected(input));
+    input.addEventListener('beforeinput', readSelection);
+    return () => input.removeEventListener('beforeinput', readSelection);
+  }, []);
   const isError = status.result === 'invalid' && !status.isQuiet && !status.isWarning;
   const isStale = status.result === 'invalid' && !status.isQuiet;
   const tone = status.isWarning ? 'warning' : status.result === 'solved' ? 'success' : 'lost';
@@ -87,11 +110,20 @@ export function ScoreCard(props: ScoreCardProps): ReactNode {
     return sentence ?? [status.heading, status.text, status.ending].join(' ');
   }
 
+  function edit({ currentTarget: { value }, nativeEvent }: ChangeEvent<HTMLInputElement>): void {
+    const isUndo = (nativeEvent as InputEvent).inputType?.startsWith('history') ?? false;
+    onChange({
+      text: value,
+      isWhole: !isUndo && (wasAllSelected.current || value === ''),
+      isUndo,
+      needsVersion: false,
+    });
+  }
+
   /** Applies an edit that the browser doesn't know about, and so can't undo. */
-  function apply(next: string, isReplaced: boolean): void {
-    if (next === text) return;
-    const version = next === '' ? 'After clear' : 'New formula';
-    flushSync(() => onChange(next, isReplaced && text !== '' ? version : undefined));
+  function apply(next: string, isWhole: boolean, needsVersion: boolean): void {
+    if (next !== text)
+      flushSync(() => onChange({ text: next, isWhole, isUndo: false, needsVersion: needsVersion && text !== '' }));
   }
 
   function tap(key: string): void {
@@ -99,7 +131,11 @@ export function ScoreCard(props: ScoreCardProps): ReactNode {
     const isEditing = document.activeElement === input;
     const [start, end] = isEditing ? [input.selectionStart!, input.selectionEnd!] : [text.length, text.length];
     const [before, after] = pressKey(text, start, end, key);
-    apply(before + after, key === CLEAR || end - start === text.length);
+    apply(
+      before + after,
+      before + after === '' || end - start === text.length,
+      key === CLEAR || end - start === text.length,
+    );
     if (isEditing) input.setSelectionRange(before.length, before.length);
     else input.scrollLeft = input.scrollWidth;
   }
@@ -111,7 +147,7 @@ export function ScoreCard(props: ScoreCardProps): ReactNode {
     const input = event.currentTarget;
     const [start, end] = [input.selectionStart!, input.selectionEnd!];
     const [before, after] = [text.slice(0, start) + joinLines(inserted), text.slice(end)];
-    apply(before + after, start < end);
+    apply(before + after, isAllSelected(input), start < end);
     input.setSelectionRange(before.length, before.length);
   }
 
@@ -153,7 +189,7 @@ export function ScoreCard(props: ScoreCardProps): ReactNode {
           autoCorrect="off"
           spellCheck={false}
           enterKeyHint="done"
-          onChange={(event) => onChange(event.currentTarget.value)}
+          onChange={edit}
           onPaste={(event) => insertLines(event, event.clipboardData.getData('text/plain'))}
           onBeforeInput={(event) => insertLines(event, event.data)}
         />

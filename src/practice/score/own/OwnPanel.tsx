@@ -2,7 +2,7 @@ import { Button } from '#ui/controls/index.ts';
 import { useMemo, useRef, useState, type ReactNode } from 'react';
 import { parseLine, type Line } from '../formula/line.ts';
 import { OWN_TAB } from '../link.ts';
-import { ScoreCard, type Status } from '../ScoreCard.tsx';
+import { ScoreCard, titleVersion, type FormulaEdit, type Status } from '../ScoreCard.tsx';
 import { TextActions } from '../TextActions.tsx';
 import { useFormulaText } from '../use-formula-text.ts';
 import { usePictures } from '../use-pictures.ts';
@@ -61,6 +61,8 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
   const { playback } = usePictures(
     useMemo(() => ({ fault: undefined, pictures: [{ ...picture, isUncertain }] }), [picture, isUncertain]),
   );
+  /** The formula that was last replaced, whose settings come back if the browser's undo brings back its text. */
+  const replaced = useRef<Saved>(undefined);
   const findings = useRef<HTMLDivElement>(null);
   const [editing, setEditing] = useState<{ part: string; link: HTMLElement }>();
   const part = editing?.part;
@@ -79,6 +81,15 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
     if (version && !isExample) stored.replace(source, version);
     else if (saved) stored.edit(source);
     else store.add('Repaired', { ...store.starter, source }, 'Saved your edit.');
+  }
+
+  /** Another formula asks another question, so it starts without the settings of the one that it replaces. */
+  function edit({ text: typed, isWhole, isUndo, needsVersion }: FormulaEdit): void {
+    if (isUndo && typed === replaced.current?.text) return save(replaced.current);
+    const isReplaced = isWhole && text.trim() !== '';
+    if (isReplaced) replaced.current = salvaged;
+    const version = isReplaced || needsVersion ? titleVersion(typed) : undefined;
+    save({ text: typed, settings: isWhole ? NO_SETTINGS : settings }, version);
   }
 
   const changeSettings = (changed: Settings): void => save({ text, settings: changed, example, units });
@@ -148,7 +159,7 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
         playback={playback}
         step={0}
         text={text}
-        onChange={(typed, version) => save({ text: typed, settings }, version)}
+        onChange={edit}
         onUndo={stored.undo}
         variables={question.inputs.slice(0, MAX_VARIABLES).map(({ name }) => name)}
         status={status}
