@@ -31,6 +31,8 @@ test('an exercise loads on demand, judges a fix, keeps the draft and counts towa
   await expectNoAxeViolations(page);
 
   await type('while (true);');
+  await expect(result).toContainText('Your code has changed since this check.');
+  await expect(result).not.toContainText('Not fixed yet');
   await press('Check');
   await press('Stop');
   await expect(result).toHaveText('Stopped.');
@@ -50,6 +52,12 @@ test('an exercise loads on demand, judges a fix, keeps the draft and counts towa
   await expect(result).toContainText('Solved.', { timeout: 30_000 });
   await expect(card.getByText('✓ Solved')).toBeVisible();
   await expect(explanation).toBeVisible();
+
+  await press('Reset code');
+  await expect(result).toHaveText('Your code has changed since this check. Check it again.');
+  await expect(card.getByText('✓ Solved')).toBeVisible();
+  await press('Undo');
+  await expect(result).toContainText('Solved.');
 
   // A reader who comes back sees the explanation without checking again.
   await page.reload();

@@ -103,6 +103,16 @@ test.describe('a block of commands', () => {
     }
   });
 
+  test('says when the replies belong to earlier commands', async ({ page }) => {
+    const block = await openBlock(page, FIFO);
+    const note = block.getByText('Your code has changed since this run.');
+    await block.getByRole('button', { name: 'Edit and run' }).click();
+    await block.getByLabel('Commands, one per line').fill('ECHO mine');
+    await expect(note).toBeVisible();
+    await block.getByRole('button', { name: 'Run', exact: true }).click();
+    await expect(note).toHaveCount(0);
+  });
+
   test('undoes typing and then Reset with Ctrl+Z, without mixing the texts', async ({ page }) => {
     const block = await openBlock(page, FIFO);
     await block.getByRole('button', { name: 'Edit and run' }).click();

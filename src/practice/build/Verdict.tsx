@@ -7,6 +7,7 @@ import { BrokenRules } from '#practice/exercises/Rules.tsx';
 import type { LineMark } from '#workbench/editor/code-view.ts';
 import { loadStyles } from '#workbench/load-styles.ts';
 import type { Run } from '#workbench/sandbox/use-run.ts';
+import { StaleNote } from '#workbench/StaleNote.tsx';
 import { Badge, CheckList } from './CheckList.tsx';
 import { describeOrders } from './describe-coverage.ts';
 import { Onward } from './Onward.tsx';
@@ -55,7 +56,7 @@ export function Verdict({ run, isStale, onMark, onNext, children }: VerdictProps
     <section className="build-card" aria-label="Result">
       <div ref={status} className="build-status" role="status">
         <Status run={run} />
-        {hasStarted && isStale && state !== 'running' && <p>Your code has changed since this check. Check it again.</p>}
+        {hasStarted && isStale && state !== 'running' && <StaleNote button="Check" />}
       </div>
       {result && !result.failure && (
         <div className="build-actions">

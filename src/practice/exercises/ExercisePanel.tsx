@@ -15,6 +15,7 @@ import type { LineMark } from '#workbench/editor/code-view.ts';
 import { Editor } from '#workbench/editor/Editor.tsx';
 import { OpenFile } from '#workbench/editor/OpenFile.tsx';
 import { readFiles } from '#workbench/program/open-files.ts';
+import { StaleNote } from '#workbench/StaleNote.tsx';
 import type { Focus } from '#workbench/timeline/focus.ts';
 import { RunView } from '#workbench/timeline/RunView.tsx';
 import { useRun, type Run, type Task } from '#workbench/sandbox/use-run.ts';
@@ -80,7 +81,11 @@ export function ExercisePanel({ name, exercise, canOpenFile, explain }: Exercise
     () => isSolved(getProgress(), name),
     () => false,
   );
-  const errorLine = verdict?.result.errors.find(({ process = '' }) => replicas.includes(process))?.line;
+  const isStale = run.input !== undefined && run.input.source !== source && state !== 'running';
+  const current = isStale ? undefined : verdict;
+  // What went wrong is still useful while the reader is fixing it.
+  const report = isStale && verdict?.passed ? undefined : verdict;
+  const errorLine = current?.result.errors.find(({ process = '' }) => replicas.includes(process))?.line;
   const verdictBox = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const box = verdictBox.current!;
@@ -93,9 +98,6 @@ export function ExercisePanel({ name, exercise, canOpenFile, explain }: Exercise
     () =>
       verdict && (
         <>
-          <p className="exercise-output-title">
-            <strong>Output of this run.</strong> {describeTimes(verdict.spec.startTime)}
-          </p>
           <Console lines={verdict.result.lines} errors={verdict.result.errors} />
           <RunView spec={verdict.spec} result={verdict.result} focus={verdict.focus} />
         </>
@@ -126,7 +128,7 @@ export function ExercisePanel({ name, exercise, canOpenFile, explain }: Exercise
         isSaved={draft.isSaved}
         onChange={draft.store.edit}
         onFocus={run.prepare}
-        mark={errorLine === undefined ? verdict?.mark : { line: errorLine }}
+        mark={errorLine === undefined ? current?.mark : { line: errorLine }}
       />
       <div>
         <div className="exercise-actions">
@@ -155,17 +157,18 @@ export function ExercisePanel({ name, exercise, canOpenFile, explain }: Exercise
         className="exercise-verdict"
         role="status"
         aria-label="Result"
-        data-passed={verdict?.passed}
+        data-passed={current?.passed}
       >
-        <p>{describeCheck(exercise, run)}</p>
-        {verdict && <Findings findings={verdict.findings} />}
-        {verdict?.race && (
+        {isStale ? <StaleNote button="Check" /> : <p>{describeCheck(exercise, run)}</p>}
+        {isStale && report && <p>This is what happened with your earlier code:</p>}
+        {report && <Findings findings={report.findings} />}
+        {report?.race && (
           <>
             <p>When we tried other orders of the pollers’ commands:</p>
-            <Findings findings={[verdict.race]} />
+            <Findings findings={[report.race]} />
           </>
         )}
-        {verdict?.passed && (
+        {current?.passed && (
           <div>
             <strong>What we tried:</strong> <Prose text={exercise.coverage} />
           </div>
@@ -189,6 +192,12 @@ export function ExercisePanel({ name, exercise, canOpenFile, explain }: Exercise
           </pre>
         </details>
       </Help>
+      {verdict && (
+        <p className="exercise-output-title">
+          <strong>Output of {isStale ? 'your earlier code' : 'this run'}.</strong>{' '}
+          {describeTimes(verdict.spec.startTime)}
+        </p>
+      )}
       {output}
     </div>
   );

@@ -5,6 +5,7 @@ import { fetchCode } from '#ui/fetch-code.ts';
 import { useReplacedTexts } from '#ui/use-replaced-texts.ts';
 import { useUndoGuard } from '#ui/use-undo-guard.ts';
 import { count } from '#lib/words.ts';
+import { StaleNote } from '#workbench/StaleNote.tsx';
 import { Transcript } from './Transcript.tsx';
 import type { Answered } from './typed.ts';
 
@@ -79,6 +80,9 @@ export function RedisBlock({ lines: initialLines, setup }: Props): ReactNode {
                   : `You have reached the limit of ${MAX_CHARS} characters.`}
               </span>
               <ToPlayground session={() => runner.sessionOf(run.code, before)} />
+            </div>
+            <div className="redis-stale" role="status">
+              {draft !== run.code && <StaleNote button="Run" />}
             </div>
           </>
         )}
