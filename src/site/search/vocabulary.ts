@@ -19,6 +19,16 @@ const PHRASES: readonly (readonly [RegExp, string])[] = [
   [/\bas (?:I )?(?:expected|intended)\b/gi, ''],
   [/\b(?:not|\w+n['’]t|doesnt|dont|isnt|wont|never|no longer) work(?:s|ing)?\b/gi, 'broken'],
   [/(?<=\bstop(?:s|ped)? )working\b/gi, 'broken'],
+  // A job that has stopped is the opposite problem to a job that you want to stop, but the two words share a stem.
+  [
+    /\b(?:(?<!never |(?:not|n['’]t) be )stop(?:s|ped)|(?<=\b(?:job|task|worker|scheduler|cron)s? )stop|(?:quits?|no longer)(?= (?:run|fir|trigger|repeat|process|execut|pick))|any ?more(?! \w))\b/gi,
+    'halted',
+  ],
+  // “Missing” and “gone” only mean lost when they describe jobs. Elsewhere they are usually about a lock or a key.
+  [
+    /\b(?:(?<=\b(?:go|goes|going|gone|went|(?:job|task|message)s(?: are| were)?) )(?:missing(?! (?:lock|key))|gone)|missing(?= (?:job|task|message)s))\b/gi,
+    'lost',
+  ],
   [
     /\bignor\w+ (?:(?:its|the|my|their) )?delay\b|\bdelay (?:option )?(?:is |was |gets )?(?:ignored|not (?:respected|honou?red))/gi,
     'delay early',
@@ -37,6 +47,7 @@ const PHRASES: readonly (readonly [RegExp, string])[] = [
   [/\b(?:at once|at the same (?:time|moment)|simultaneously)\b/gi, 'together'],
   [/\broll(?:s|ed)?.back\b/gi, 'rollback'],
   [/\b(?:(?<=(?:writ|build|implement|roll|mak)\w* )(?:my|y?our) own|from scratch|home.made|diy)\b/gi, 'homemade'],
+  [/(?<=\b(?:an?|the|my|already|currently|cancel|abort|kill)[ -])running(?= (?:job|task))/gi, 'active'],
   [/\bran\b/gi, 'run'],
   [/\badd(?:ed|ing)\b/gi, 'add'],
 ];
@@ -48,12 +59,14 @@ const SYNONYMS = [
   'run execute process fire trigger send sent',
   'add enqueue insert',
   'twice duplicate double copy deduplicate dedupe',
-  'stuck hang frozen never stop',
+  'stuck hang frozen never',
+  'stuck hang frozen halted',
   'freeze froze frozen hang hung',
   'late overdue lag slow',
   'early soon premature',
   'immediately instantly now',
-  'lost lose disappear vanish missing gone',
+  'lost lose',
+  'disappear vanish',
   'skip miss ignore drop',
   'delay later future postpone defer',
   'repeat recurring periodic scheduler cron',
@@ -69,6 +82,7 @@ const SYNONYMS = [
   'jitter random randomise randomize',
   'limit maximum max cap largest',
   'remove delete cancel',
+  'cancel abort stop kill terminate interrupt',
   'change update modify edit reschedule',
   'rank position',
   'leaderboard scoreboard highscore board',
@@ -97,7 +111,7 @@ const SYNONYMS = [
 /** Words that say what went wrong, but give no clue to its cause. */
 const VAGUE_STEMS = new Set(
   `bullmq redis queue job task message worker consumer processor handler run execute process start finish complete work
-  add pick take wait pending stay sit keep stuck hang freeze frozen stop never forever no nothing all sometimes randomly
+  add pick take wait pending stay sit keep stuck hang freeze frozen stop halted never forever no nothing all sometimes randomly
   late slow lost lose missing disappear vanish gone twice duplicate wrong out order fail error broken problem connect
   memory delay priority retry cron repeatable schedule fire`
     .split(/\s+/)
