@@ -1,4 +1,6 @@
 import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { MESSAGES } from '#engine/diagnosis/messages/table.ts';
 import { SearchEngine } from '#site/search/engine.ts';
 import type { Topic } from '#site/search/sections.ts';
 import { expectNoAxeViolations } from './axe.ts';
@@ -121,6 +123,57 @@ test('loads on demand, works by keyboard and treats the query as text', { tag: '
   await expectNoAxeViolations(page);
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/r4-03.zpopmin/);
+});
+
+async function expectFirst(page: Page, cases: readonly (readonly [text: string, url: string])[]): Promise<void> {
+  await page.goto('/');
+  await page.keyboard.press('/');
+  const dialog = page.getByRole('dialog', { name: 'Search the course' });
+  for (const [text, url] of cases) {
+    await dialog.getByRole('textbox').clear();
+    await expect(dialog.getByRole('link')).toHaveCount(0);
+    await dialog.getByRole('textbox').fill(text);
+    await expect(dialog.getByRole('link').first(), text.slice(-200)).toHaveAttribute('href', url);
+  }
+}
+
+test.describe('a pasted error', () => {
+  const LOCK_ERROR = 'Error: Missing lock for job 14. moveToFinished';
+  const LOCKS = '/production/stalled-jobs/#could-not-renew-lock-and-missing-lock-for-job';
+  const STACK = '\n    at Scripts.finishedErrors (/srv/node_modules/bullmq/dist/cjs/classes/scripts.js:272:24)';
+
+  test('finds its section first, for every entry in the inspector’s table', async ({ page }) => {
+    test.slow();
+    await expectFirst(
+      page,
+      Object.values(MESSAGES).map(({ patterns, lesson }) => [
+        patterns[0].replace('^', '').replaceAll(/[…#]/g, '7') + STACK,
+        lesson,
+      ]),
+    );
+  });
+
+  test('is found inside a log, and when a terminal has wrapped it', async ({ page }) => {
+    const texts = [
+      LOCK_ERROR,
+      JSON.stringify({ level: 50, err: { stack: LOCK_ERROR + STACK } }),
+      `${'mailer | 2026-01-30T21:00:00Z job added\n'.repeat(2000)}mailer | ${LOCK_ERROR}`,
+      LOCK_ERROR.replace('lock', 'lo\nck'),
+    ];
+    await expectFirst(
+      page,
+      texts.map((text) => [text, LOCKS]),
+    );
+    await expect(page.getByRole('dialog').getByRole('status')).toHaveText(/^\d+ results$/);
+    await expectNoAxeViolations(page);
+  });
+
+  test('gives way to the page on a cause that the query names', async ({ page }) => {
+    await expectFirst(page, [
+      ['Missing key for job', '/field-notes/jobs-vanish/'],
+      ['keyPrefix missing key for job', '/field-notes/key-prefix/'],
+    ]);
+  });
 });
 
 for (const [role, name] of [

@@ -1,14 +1,7 @@
-import { withBase, withoutBase } from '#lib/base-path.ts';
-import { createEngineLoader, element, LOAD_FAILURE } from '../search/results.ts';
-import {
-  isDescription,
-  isSearched,
-  matchErrors,
-  matchWords,
-  MAX_PASTE_LENGTH,
-  type Entries,
-  type Match,
-} from './find-notes.ts';
+import { withoutBase } from '#lib/base-path.ts';
+import { isDescription, MAX_PASTE_LENGTH } from '../search/answers.ts';
+import { createEngineLoader, element, LOAD_FAILURE, renderDetail, renderTitle } from '../search/results.ts';
+import { isSearched, matchErrors, matchWords, type Entries, type Match } from './find-notes.ts';
 
 const loadEngine = createEngineLoader();
 
@@ -45,9 +38,5 @@ async function lookUp(text: string, entries: Entries): Promise<[status: string, 
   return [`${matches.length} ${matches.length === 1 ? 'match' : 'matches'}`, matches];
 }
 
-function renderMatch({ title, url, detail = '' }: Match): HTMLElement {
-  const heading = element(url ? 'a' : 'span', title.replaceAll('`', ''));
-  if (url) heading.setAttribute('href', withBase(url));
-  const parts = detail.split('`').map((part, index) => (index % 2 === 1 ? element('code', part) : part));
-  return element('li', heading, element('p', ...parts));
-}
+const renderMatch = ({ title, url, detail = '' }: Match): HTMLElement =>
+  element('li', renderTitle(title, url), renderDetail(detail));

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { COPIED_FORMS } from '#tests/helpers/copied-forms.ts';
 import { NOTES } from '../course-map.ts';
+import { isDescription } from '../search/answers.ts';
 import { SearchEngine } from '../search/engine.ts';
 import type { Section, Topic } from '../search/sections.ts';
-import { isDescription, isSearched, matchErrors, matchWords } from './find-notes.ts';
+import { isSearched, matchErrors, matchWords } from './find-notes.ts';
 
 const ENTRIES = new Map(NOTES.map(({ url, title }) => [url, [title]]));
 const STACK = `

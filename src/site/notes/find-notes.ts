@@ -1,11 +1,10 @@
 /** Finds the notes and lesson sections that explain a pasted error or a few typed words. */
 import { greatest } from 'd3-array';
-import { cleanLogText, extractMessages, MESSAGES } from '#engine/diagnosis/index.ts';
-import { MAX_QUERY_LENGTH, titleOf, type SearchEngine } from '../search/engine.ts';
+import { cleanLogText } from '#engine/diagnosis/index.ts';
+import { titleOf, type SearchEngine } from '../search/engine.ts';
+import { findErrors } from '../search/known-errors.ts';
 import type { Section, Topic } from '../search/sections.ts';
 import { termsOf, wordsOf } from '../search/vocabulary.ts';
-
-export const MAX_PASTE_LENGTH = 100_000;
 
 export interface Match {
   readonly title: string;
@@ -23,12 +22,11 @@ const normalise = (text: string): string => cleanLogText(text).toLowerCase().rep
 
 /** The errors that the inspector recognises, then any entries whose titles quote part of the text. */
 export function matchErrors(text: string, entries: Entries): Match[] {
-  const ids = new Set(extractMessages(text).messages.map(({ id }) => id));
-  const known = [...ids].map((id): Match => {
-    const { title, cause, fix, lesson } = MESSAGES[id];
-    const url = lesson.startsWith('/field-notes/#') ? undefined : lesson;
-    return { title, url, detail: `${cause} ${fix}` };
-  });
+  const known = findErrors(text).map(({ title, url, detail }) => ({
+    title,
+    url: url.startsWith('/field-notes/#') ? undefined : url,
+    detail,
+  }));
   const pasted = normalise(text);
   const isQuoted = (title: string): boolean =>
     title.match(/(?<=“)[^”]+/g)?.some((quote) => pasted.includes(normalise(quote))) ?? false;
@@ -40,12 +38,6 @@ export function matchErrors(text: string, entries: Entries): Match[] {
     });
   return [...known, ...quoted];
 }
-
-/** An error's name, a stack frame, a timestamp or a JSON record. */
-const LOG_LINE = /Error\b.*:|^\s*(?:at .*:\d+:\d+|File ".*", line |\[?\d{4}-\d\d-\d\d|\{)/m;
-
-/** A log always shares a few words with some note, so only a short description is worth a search. */
-export const isDescription = (text: string): boolean => text.length <= MAX_QUERY_LENGTH && !LOG_LINE.test(text);
 
 /** The filter searches the lessons and whatever else the index lists, but not the tools or the glossary. */
 export const isSearched = ({ label, sections }: Topic, entries: Entries): boolean =>

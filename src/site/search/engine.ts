@@ -5,7 +5,7 @@ import type { Section, Topic } from './sections.ts';
 import { isComplaint, isVague, partsOf, subjectOf, synonymsOf, termsOf, wordsOf } from './vocabulary.ts';
 
 export const MAX_QUERY_LENGTH = 200;
-const MAX_RESULTS = 10;
+export const MAX_RESULTS = 10;
 /** Results that score less than this fraction of the best one are noise. */
 const CUTOFF = 0.3;
 const SYNONYM_WEIGHT = 0.6;
