@@ -3,7 +3,7 @@ import { cumsum, max, mean } from 'd3-array';
 import { MINUTE } from '#lib/time.ts';
 import type { Snapshot, SnapshotJob } from '../snapshot/schema.ts';
 import { countEvents, decodeEvents, filterEvents, FINISHES, STARTS, type QueueEvent } from './events.ts';
-import { dueTime, isLocked, latest, readyJobs } from './jobs.ts';
+import { dueTime, latest, readyJobs } from './jobs.ts';
 import type { Activity, Job, QueueFacts, Start } from './types.ts';
 
 /** Times this close together, in ms, may have been recorded by the same script. */
@@ -52,8 +52,7 @@ export function deriveActivity(snapshot: Snapshot, queue: QueueFacts, toJob: (jo
     stuckFor: now - latest([runnableSince, lastStart, lastFinish, events.resumed]),
     hasMarker: snapshot.hasMarker,
     hasStalledCheck,
-    hasRecentWorker:
-      hasStalledCheck || keys.active.jobs.some(isLocked) || now - Math.max(lastStart, lastFinish) < MINUTE,
+    hasRecentWorker: hasStalledCheck || queue.hasLock || now - Math.max(lastStart, lastFinish) < MINUTE,
     isBull: !snapshot.hasMeta && events.newest === undefined,
     hasAllSchedulers: !snapshot.schedulersTruncated,
     hasLastDueTime: !delayed.truncated || delayed.last !== undefined,

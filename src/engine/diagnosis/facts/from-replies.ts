@@ -33,6 +33,7 @@ export function factsFromReplies(queue: PastedQueue, now: number, clock: PasteCl
     keys,
     ready,
     runnable: ready,
+    hasLock: queue.hasLock,
     schedulers: repeat.jobs.map((entry) => ({ ...toScheduler(entry, queue, now), clockDoubt: repeat.clockDoubt })),
     pause: findPause(queue),
     concurrency: concurrency === undefined ? undefined : Number(concurrency ?? Infinity),

@@ -2,7 +2,7 @@ import { SECOND } from '#lib/time.ts';
 import { toBytes } from '#engine/redis/index.ts';
 import type { Snapshot, SnapshotJob } from '../snapshot/schema.ts';
 import { deriveActivity, queuedBy } from './activity.ts';
-import { dueTime, latest, pendingJobs } from './jobs.ts';
+import { dueTime, isLocked, latest, pendingJobs } from './jobs.ts';
 import type { Facts, Job, KeyFacts, ObservedQueue, QueueFacts, Scheduler } from './types.ts';
 
 export function factsFromSnapshot(snapshot: Snapshot): Facts & { readonly queue: ObservedQueue } {
@@ -59,6 +59,7 @@ export function factsFromSnapshot(snapshot: Snapshot): Facts & { readonly queue:
     keys,
     ready,
     runnable: ready + Math.max(0, dueCount - neverDue),
+    hasLock: keys.active.jobs.some(isLocked),
     schedulers: snapshot.schedulers.map((scheduler) => toScheduler(scheduler, snapshot, { now, keys })),
     pause: snapshot.bullPaused ? 'bull' : meta.paused !== undefined && 'flag',
     concurrency: meta.concurrency ?? Infinity,

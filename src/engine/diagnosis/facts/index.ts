@@ -52,7 +52,8 @@ function queueSubjects(snapshots: readonly Snapshot[], paste: PasteFacts): Subje
     const pasted = { queue, next: nextJob(queue, facts), now: paste.now };
     const key = toText(queue.keyPrefix);
     const subject = subjects.get(key) ?? { kind: 'bullmq', queue: nameOf(queue), sources: [] };
-    const source = { server: index === 0 ? paste.server : {}, queue: facts, pasted };
+    const hasLock = facts.hasLock || !!subject.sources[0]?.queue?.hasLock;
+    const source = { server: index === 0 ? paste.server : {}, queue: { ...facts, hasLock }, pasted };
     subjects.set(key, { ...subject, sources: [...subject.sources, source] });
   }
   const all = [...subjects.values()];

@@ -83,6 +83,8 @@ export interface QueueFacts extends Unknown<{
   readonly ready: number;
   /** Ready jobs, plus delayed jobs that are known to be due. */
   readonly runnable: number;
+  /** A job is known to be locked, so a worker is running or has only just stopped. */
+  readonly hasLock: boolean;
 }
 
 /** A queue that was read by a snapshot. */

@@ -7,10 +7,10 @@ import { isLocked, latest, readyJobs } from '../facts/jobs.ts';
 import type { Job, ObservedQueue, QueueFacts } from '../facts/types.ts';
 import { duration, examples, jobCode, jobsAre, names } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
-import { CONFIRM, describeLoad, describeStalledCheck, describeWait } from './evidence.ts';
+import { CONFIRM, describeLoad, describeOverdue, describeStalledCheck, describeWait } from './evidence.ts';
 import { lowerWithAge } from './failures.ts';
 import type { Finding } from './finding.ts';
-import { HARMFUL_WAIT, LONG_WAIT, PROMPT_WAIT, REACTION_TIME } from './waiting.ts';
+import { HARMFUL_WAIT, LONG_WAIT, PROMPT_WAIT, REACTION_TIME, WAITING } from './waiting.ts';
 
 const DEFAULT_LOCK = 30 * SECOND;
 /** A default lock is renewed before half of it has run out. */
@@ -39,7 +39,7 @@ export function stalled(queue: QueueFacts): Finding | undefined {
       describeStalledCheck(queue),
       !isConfirmed && 'Read `active` again to see whether the same jobs are still there.',
     ],
-    fix: 'Make sure that a worker is running without `skipStalledCheck`. It will requeue stalled jobs in about a minute, so they may run twice. Then look for crashes or CPU-heavy handlers.',
+    fix: `${queue.hasLock ? 'Unless it uses `skipStalledCheck`, the worker that holds the other jobs' : 'Make sure that a worker is running without `skipStalledCheck`. It'} will requeue stalled jobs in about a minute, so they may run twice. Then look for crashes or CPU-heavy handlers.`,
     lesson: LESSONS.stuckActive,
   };
 }
@@ -101,17 +101,21 @@ export function longRunning(queue: ObservedQueue): Finding | undefined {
     silence >= (successes >= 5 ? Math.max(DEFAULT_LOCK, 10 * usual) : Math.max(ENDLESS_RUN, 10 * usual));
   const isHarmful = isFarTooLong && longestWait >= LONG_WAIT && (jobs.length > 1 || silence >= HARMFUL_WAIT);
   const isLikely = silence >= HARMFUL_WAIT || (isFarTooLong && longestWait >= PROMPT_WAIT);
+  // While no other job is running, these jobs are the reason for any wait, whether they are hung or just slow.
+  const isBlocking = jobs.length === keys.active.jobs.length && silence >= LONG_WAIT;
   const [subject, verb] = jobs.length === 1 ? ['Job', 'has'] : ['Jobs', 'have'];
   return {
     severity: isHarmful ? 'problem' : isLikely ? 'warning' : 'note',
     title: `${subject} ${names(jobs)} ${verb} been active for ${jobs.length > 1 ? 'at least ' : ''}${duration(now - latest(jobs.map(startOf)))}${isLikely ? ' and may be hung' : ''}.`,
     value: `${quantity(jobs.length, 'job')} ${verb} run for a long time without progress`,
     jobs,
+    supersedes: isBlocking ? [...WAITING, 'concurrency', 'starved', 'overtaken'] : [],
     evidence: [
       `The snapshot shows no recent progress from ${jobs.length === 1 ? 'it' : 'them'}.`,
       longestRun !== undefined && `The slowest job that finished recently took ${duration(longestRun)}.`,
       describeLoad(queue),
       describeWait(queue),
+      describeOverdue(queue),
       'A hung job keeps its slot, and doesn’t stall as long as its worker renews the lock. A worker that has just died looks the same until the lock expires.',
     ],
     fix: 'If they are hung, kill the worker that holds them, because `worker.close()` would wait for ever. Its active jobs then run again, so check first that repeating them is safe. Add a timeout to the handler too. If they are just slow, call `job.updateProgress()` as they go, and give other jobs enough `concurrency`.',

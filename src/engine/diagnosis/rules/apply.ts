@@ -23,12 +23,19 @@ export function applyRules(sources: readonly Source[]): Match[] {
         const match = { ...finding, id: finding.id ?? rule.id, rule, source, isHidden: false };
         // A snapshot is complete, so what was pasted with it only adds faults.
         const isRedundant = source !== sources[0] && !isAlarm(match);
-        matches.push({ ...match, isHidden: isRedundant || matches.some((cause) => isCauseOf(cause, match)) });
+        const isHidden = isRedundant || matches.some((cause) => isCauseOf(cause, match));
+        const cause = isHidden ? undefined : matches.find((earlier) => supersedes(earlier, match));
+        if (cause?.severity === 'note') matches[matches.indexOf(cause)] = { ...cause, severity: 'warning' };
+        matches.push({ ...match, isHidden: isHidden || !!cause });
       }
       if (rule.isFinal && findings.length > 0) break;
     }
   }
   return matches;
+}
+
+function supersedes(cause: Match, effect: Match): boolean {
+  return !cause.isHidden && effect.severity === 'warning' && !!cause.supersedes?.includes(effect.id);
 }
 
 function isCauseOf(cause: Match, effect: Match): boolean {

@@ -16,6 +16,8 @@ export interface Finding extends Omit<Diagnosis, 'id' | 'evidence' | 'jobIds'> {
   readonly value?: string;
   /** Replaces the rule’s list of consequences. */
   readonly explains?: readonly string[];
+  /** Consequences that it certainly causes. If one is a warning, this note becomes a warning and hides it. */
+  readonly supersedes?: readonly string[];
   /** A command that corrects a mistake or reads another system’s key, as byte strings. */
   readonly command?: { readonly words: readonly string[]; readonly purpose: string } | undefined;
 }

@@ -21,10 +21,9 @@ import { checkDueTimes, checkOtherScores } from './scores.ts';
 import { describeServer } from './server-summary.ts';
 import * as server from './server.ts';
 import { overtaken, starved } from './starvation.ts';
-import { backlog } from './waiting.ts';
+import { backlog, WAITING } from './waiting.ts';
 import * as workers from './workers.ts';
 
-const WAITING = ['backlog', 'overdue', 'late-schedule'];
 const STOPPED = [...WAITING, 'no-worker', 'not-promoted', 'left-delayed', 'no-recent-worker', 'starved', 'overtaken'];
 const LIMITS = ['concurrency', 'rate-limit', 'worker-rate-limit'];
 

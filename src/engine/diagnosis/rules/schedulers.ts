@@ -1,5 +1,5 @@
 import { group } from 'd3-array';
-import { END_SCHEDULE, RECREATE_SCHEDULER } from '../advice.ts';
+import { CHECK_ACTIVE_JOBS, END_SCHEDULE, RECREATE_SCHEDULER } from '../advice.ts';
 import { repeatedJob } from '../facts/model/job-fields.ts';
 import { findCopies } from '../facts/scheduler-copies.ts';
 import type { QueueFacts } from '../facts/types.ts';
@@ -53,7 +53,9 @@ export function lateScheduler(queue: QueueFacts): Finding | undefined {
       TROUBLES['late-schedule'].why,
       !!clockDoubt && CLOCK_DOUBTS[clockDoubt],
     ],
-    fix: 'Check that a worker is free and that the scheduler’s next job still exists.',
+    fix: queue.hasLock
+      ? `${CHECK_ACTIVE_JOBS} Also check that the scheduler’s next job still exists.`
+      : 'Check that a worker is free and that the scheduler’s next job still exists.',
     lesson: LESSONS.lostSchedule,
   };
 }

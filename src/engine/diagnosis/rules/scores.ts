@@ -1,5 +1,6 @@
 /** Runs the score checks in {@link TROUBLES} on a key. */
 import { isTime, timeOf } from '#engine/queue/index.ts';
+import { CHECK_ACTIVE_JOBS } from '../advice.ts';
 import { UNNAMED_JOB } from '../facts/model/pasted-queue.ts';
 import type { KeyFacts, QueueFacts } from '../facts/types.ts';
 import { duration, formatCount, formatDue, fromNow, names } from '../format.ts';
@@ -67,12 +68,14 @@ export function checkScores(facts: KeyFacts, { now, scope, noun = 'job', arrival
 }
 
 export function checkDueTimes(queue: QueueFacts): Finding[] {
-  const { now, keys, unlisted = [], limiter } = queue;
+  const { now, keys, unlisted = [], limiter, hasLock } = queue;
   const delayed: KeyFacts = { ...keys.delayed, meaning: 'delayed', jobs: [...keys.delayed.jobs, ...unlisted] };
   // Busy or rate-limited workers promote nothing, and other rules weigh the harm of that.
-  const isExplained = keys.active.count > 0 || !!limiter;
+  const isExplained = hasLock || keys.active.count > 0 || !!limiter;
   return checkScores(delayed, { now, scope: 'jobs' }).map((finding) =>
-    finding.id === 'overdue' && isExplained ? { ...finding, severity: isPrompt(queue) ? 'note' : 'warning' } : finding,
+    finding.id === 'overdue' && isExplained
+      ? { ...finding, severity: isPrompt(queue) ? 'note' : 'warning', fix: hasLock ? CHECK_ACTIVE_JOBS : finding.fix }
+      : finding,
   );
 }
 

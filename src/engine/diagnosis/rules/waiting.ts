@@ -7,6 +7,9 @@ import { LESSONS } from '../lessons.ts';
 import { describeLastStart, describeLoad, describeOverdue, describeWait, formatFlow } from './evidence.ts';
 import type { Finding } from './finding.ts';
 
+/** The findings that report a wait without naming its cause. */
+export const WAITING: readonly string[] = ['backlog', 'overdue', 'late-schedule'];
+
 /** How long a free worker may take to react to a job. */
 export const REACTION_TIME = SECOND;
 export const PROMPT_WAIT = 10 * SECOND;

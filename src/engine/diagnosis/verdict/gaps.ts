@@ -42,8 +42,9 @@ export function findGaps({ pasted, otherKeys }: Source): readonly Possibility[] 
     return [{ id: 'no-worker', text, lesson: LESSONS.otherSystems }];
   }
   if (!pasted) return [];
-  // Locks and `stalled-check` outlive a crashed worker, so no reply proves that one is running.
-  const gaps: (keyof typeof GAPS)[] = [...pasted.next.gaps, 'no-worker'];
+  const gaps: (keyof typeof GAPS)[] = [...pasted.next.gaps];
+  // An idle worker leaves only `stalled-check`, which doesn’t show that it is taking jobs.
+  if (!pasted.queue.hasLock) gaps.push('no-worker');
   if (pasted.queue.part('active')?.exists !== false) gaps.push('stuck-active');
   if (pasted.queue.part('prioritized')?.exists) gaps.push('starvation');
   return Object.entries(GAPS)

@@ -3,7 +3,7 @@ import { MINUTE, SECOND } from '#lib/time.ts';
 import { quantity } from '#lib/words.ts';
 import { bySeverity, isAlarm, isBackground } from '../diagnosis.ts';
 import { countEvents, filterEvents, FINISHES, STARTS } from '../facts/events.ts';
-import { dueTime, isLocked, isObserved, latest, readyJobs } from '../facts/jobs.ts';
+import { dueTime, isObserved, latest, readyJobs } from '../facts/jobs.ts';
 import { memoryUse } from '../facts/server.ts';
 import type { Facts, ObservedQueue } from '../facts/types.ts';
 import { duration, jobsAre } from '../format.ts';
@@ -40,8 +40,7 @@ function ofRecentWork(measure: (queue: ObservedQueue) => Reading): Measure {
       idleFor <= Math.max(QUIET_SPELL, 4 * (events.longestGap ?? 0));
     const [state, value] = measure(queue);
     const { jobs: active } = queue.keys.active;
-    if (state === 'fine' && active.length > 0 && !active.some(isLocked))
-      return ['unknown', 'No worker holds the active jobs'];
+    if (state === 'fine' && active.length > 0 && !queue.hasLock) return ['unknown', 'No worker holds the active jobs'];
     if (state !== 'fine' || active.length > 0 || (isExpected && idleFor < Infinity)) return [state, value];
     return ['unknown', idleFor < Infinity ? `No job has run for ${duration(idleFor)}` : 'No recent job to judge by'];
   };
@@ -64,7 +63,7 @@ const measureWrites: Measure = ({ server, queue }) => {
 const measureWorkers: Measure = ({ server, queue }) => {
   if (!queue?.activity) return NOT_SHOWN;
   const { now, keys, limiter, activity } = queue;
-  if (keys.active.jobs.some(isLocked)) {
+  if (queue.hasLock) {
     const progressAt = latest(keys.active.jobs.map((job) => job.progressAt));
     return [
       'fine',

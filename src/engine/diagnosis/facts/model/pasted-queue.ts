@@ -62,6 +62,11 @@ export class PastedQueue {
     return [...this.#keys].some(([suffix, { exists }]) => exists && suffix.startsWith('groups'));
   }
 
+  /** Whether the paste shows a lock on any job. */
+  get hasLock(): boolean {
+    return [...this.#keys].some(([suffix, { exists }]) => exists && suffix.endsWith(':lock'));
+  }
+
   /** Whether the only sign of BullMQ is a key suffix that other queues use too. */
   get isAmbiguous(): boolean {
     return (
