@@ -8,7 +8,7 @@ import { duration, jobsAre } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
 import { describeLastStart, describeLoad } from './evidence.ts';
 import type { Finding } from './finding.ts';
-import { describeBacklog, isPrompt, rateWait, REACTION_TIME } from './waiting.ts';
+import { describeBacklog, isPrompt, rateWait, REACTION_TIME, WAITING } from './waiting.ts';
 
 const PAUSE_SIGNS = {
   flag: 'The `meta` hash has a `paused` field',
@@ -18,6 +18,9 @@ const PAUSE_SIGNS = {
 
 const RESUME_BOTH_LISTS =
   'Call `queue.resume()` from BullMQ 6, which merges the `paused` list into `wait`. If both lists hold jobs, an older version loses those in `wait`.';
+
+const UNCONFIRMED_WORKER =
+  'The snapshot can’t confirm that a worker is running, because a rate-limited worker takes no jobs and the `stalled-check` key is missing. If another snapshot in 30 seconds says the same, there is probably no worker, unless yours use `skipStalledCheck`.';
 
 export function paused(queue: QueueFacts): Finding | undefined {
   const { pause, now, keys, activity } = queue;
@@ -72,7 +75,7 @@ export function rateLimitReached(queue: QueueFacts): Finding | undefined {
   if (!findBlockers(queue)['rate-limit']) return undefined;
   if (isManualLimit(queue)) {
     return {
-      ...gradeLimit(queue, limiter?.ttl),
+      ...gradeRateLimit(queue, limiter?.ttl),
       title: `The queue is rate-limited${limiter?.ttl ? ` for another ${duration(limiter.ttl)}` : ''} by a call to \`rateLimit()\`.`,
       evidence: [
         'The `limiter` key holds the value that `rateLimit()` writes.',
@@ -85,7 +88,7 @@ export function rateLimitReached(queue: QueueFacts): Finding | undefined {
   }
   if (isEmpty(queue)) return undefined;
   return {
-    ...gradeLimit(queue, limiter?.ttl),
+    ...gradeRateLimit(queue, limiter?.ttl),
     title: 'The queue has reached its global rate limit.',
     evidence: [
       `The limit is ${quantity(rateLimit!.max, 'job')}${rateLimit!.duration ? ` every ${duration(rateLimit!.duration)}` : ''}.`,
@@ -105,7 +108,7 @@ export function workerRateLimit(queue: QueueFacts): Finding | undefined {
   const isLikely = isHeldByBull || (isObserved(queue) && isSlotUnused(queue));
   if (activity && !isHeldByBull && (queue.runnable === 0 || (!isLikely && keys.active.count > 0))) return undefined;
   return {
-    ...gradeLimit(queue, isLikely ? limiter.ttl : 0),
+    ...(isLikely ? gradeRateLimit(queue, limiter.ttl) : gradeLimit(queue)),
     ...(isHeldByBull && { isAside: false }),
     title: isLikely
       ? 'The workers’ rate limit is probably holding jobs back.'
@@ -124,6 +127,18 @@ export function workerRateLimit(queue: QueueFacts): Finding | undefined {
 /** A limit that only delays jobs briefly is doing its job. */
 function gradeLimit(queue: QueueFacts, heldFor = 0): Pick<Finding, 'severity' | 'isAside'> {
   return { severity: rateWait(queue, heldFor), isAside: isPrompt(queue, heldFor) };
+}
+
+/** A rate limit that has been reached is the reason for any wait, but it also hides whether the workers are alive. */
+function gradeRateLimit(
+  queue: QueueFacts,
+  heldFor = 0,
+): Pick<Finding, 'severity' | 'isAside' | 'supersedes' | 'caveat'> {
+  return {
+    ...gradeLimit(queue, heldFor),
+    supersedes: WAITING,
+    ...(queue.activity?.hasRecentWorker === false && { caveat: UNCONFIRMED_WORKER }),
+  };
 }
 
 /** Whether a worker was free to take a ready job but didn’t. */

@@ -79,8 +79,8 @@ function rateInactivity(queue: QueueFacts): Finding['severity'] | undefined {
   if (runnable === 0 || !keys.active.isExact || keys.active.count > 0 || isBlocked) return undefined;
   if (!activity) return 'warning';
   const { hasRecentWorker, hasStalledCheck, hasMarker, isBull, stuckFor, longestWait, starts, events } = activity;
-  // The workers may be obeying a rate limit of their own.
-  if (limiter && !queue.rateLimit) return hasRecentWorker ? undefined : 'warning';
+  // A worker that obeys its own rate limit may leave no sign of itself, but Bull’s would move the jobs to `delayed`.
+  if (limiter && !queue.rateLimit) return isBull && !hasRecentWorker ? 'warning' : undefined;
   if (!hasRecentWorker && (ready > 0 || stuckFor >= REACTION_TIME)) return 'problem';
   // Code that polls for jobs leaves regular gaps, in which jobs wait about as long as earlier ones did.
   if (stuckFor >= REACTION_TIME && stuckFor <= (events.longestGap ?? 0) && longestWait < LONG_WAIT) {

@@ -21,11 +21,12 @@ export function mergeById(matches: readonly Match[]): Match[] {
 }
 
 export function toDiagnosis(match: Match): Diagnosis {
-  const { id, severity, title, fix, lesson, isAside = false, evidence = [], jobs } = match;
+  const { id, severity, title, caveat, fix, lesson, isAside = false, evidence = [], jobs } = match;
   return {
     id,
     severity,
     title,
+    ...(caveat && { caveat }),
     evidence: [...new Set(evidence)].filter((sentence) => sentence !== false),
     fix,
     lesson,
