@@ -42,6 +42,7 @@ export const LESSONS = {
   rateLimit: '/field-notes/rate-limit-429/',
   lostSchedule: '/field-notes/zrem-kills-schedule/',
   duplicateIds: '/field-notes/same-jobid/',
+  deduplication: '/field-notes/deduplication/',
   stuckParent: '/field-notes/stuck-parent/',
   oddPriorities: '/r4-03/packing-two-keys/#negative-fractional-and-ignored-priorities',
 } as const;

@@ -11,7 +11,7 @@ export const SAME_SCRIPT = 50;
 
 export function deriveActivity(snapshot: Snapshot, queue: QueueFacts, toJob: (job: SnapshotJob) => Job): Activity {
   const { now, keys } = queue;
-  const { events, duplicate, stalledCheckTtl = -2 } = snapshot;
+  const { events, duplicate, deduplicated, stalledCheckTtl = -2 } = snapshot;
   const history = snapshot.history === undefined ? undefined : decodeEvents(snapshot.history);
   // Events use the server’s clock, so they take precedence over the times that workers write.
   const hasAllOutcomes = snapshot.starts.length > 0;
@@ -46,6 +46,7 @@ export function deriveActivity(snapshot: Snapshot, queue: QueueFacts, toJob: (jo
     longestRun: max([events.longestRun, ...runs], (run) => run),
     meanRun: events.meanRun ?? mean(runs),
     duplicate: duplicate && { at: duplicate.at, job: toJob(duplicate.job) },
+    deduplicated: deduplicated && { ...deduplicated, job: toJob(deduplicated.job) },
     priorities: snapshot.priorities.map((tier) => ({ ...tier, job: toJob(tier.job) })),
     longestWait,
     runnableSince,

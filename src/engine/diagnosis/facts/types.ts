@@ -107,6 +107,7 @@ export interface Activity extends Unknown<{
   meanRun: number;
   recent: NonNullable<Snapshot['recent']>;
   duplicate: { readonly at: number; readonly job: Job };
+  deduplicated: Omit<NonNullable<Snapshot['deduplicated']>, 'job'> & { readonly job: Job };
 }> {
   readonly events: Snapshot['events'];
   /** Newest first. */

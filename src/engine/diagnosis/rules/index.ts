@@ -1,4 +1,5 @@
 import * as active from './active-jobs.ts';
+import { droppedAdds } from './deduplication.ts';
 import { earlierFailures, failing, manyAttempts, postponed } from './failures.ts';
 import * as jobs from './jobs.ts';
 import * as limits from './limits.ts';
@@ -89,6 +90,7 @@ export const RULES: readonly Rule[] = [
   { id: 'many-attempts', check: ofActivity(manyAttempts), signs: ['success'] },
   { id: 'failing-scheduler', check: ofQueue(schedulers.failingScheduler), signs: ['success'] },
   { id: 'duplicate-adds', check: ofActivity(jobs.duplicateAdds), signs: ['throughput'] },
+  { id: 'deduplicated-adds', check: ofActivity(droppedAdds), signs: ['throughput'] },
   { id: 'starved', check: ofActivity(starved), signs: ['waits'], explains: WAITING },
   { id: 'overtaken', check: ofActivity(overtaken), signs: ['waits'], explains: WAITING },
   { id: 'backlog', check: ofActivity(backlog), signs: ['waits'], explains: WAITING },

@@ -75,7 +75,7 @@ export function replacedJobs({ now, keys, ready, activity }: ObservedQueue): Fin
       'A debounce never fires while adds keep arriving within its delay. This is expected if you cancel these jobs on purpose.',
     ],
     fix: 'Check whether these jobs use `deduplication` with `extend` and `replace`, and whether their adds ever pause for longer than the delay.',
-    lesson: '/field-notes/deduplication/',
+    lesson: LESSONS.deduplication,
   };
 }
 

@@ -63,7 +63,7 @@ test('Windows commands quote a name or refuse it', () => {
   expect(buildSnapshotFileCommand({ ...target, name: 'a"b' }, 'powershell')).toBeUndefined();
 });
 
-test('the output has no names, payloads, results, failure reasons or lock tokens', async () => {
+test('the output has no names, payloads, results, failure reasons, deduplication ids or lock tokens', async () => {
   const queue = openQueue(real, 'private');
   const worker = new Worker('private', null, real.queueOptions);
   onTestFinished(() => worker.close(true));
@@ -76,11 +76,13 @@ test('the output has no names, payloads, results, failure reasons or lock tokens
   await (await take()).updateProgress({ step: 'SECRET' });
   await queue.add('SECRET', 'SECRET', { jobId: 'twice', delay: 60_000 });
   await queue.add('SECRET', 'SECRET', { jobId: 'twice' });
+  for (const jobId of ['holder', 'SECRET']) await queue.add('SECRET', {}, { jobId, deduplication: { id: 'SECRET' } });
   await queue.upsertJobScheduler('digest', { every: 1000 }, { name: 'SECRET', data: 'SECRET' });
   const output = await runCommand(real, 'private');
   expect(parseSnapshot(output)).toMatchObject({
     starts: { length: 3 },
     duplicate: { job: { id: 'twice' } },
+    deduplicated: { count: 1, job: { id: 'holder' } },
     keys: { active: { jobs: [{ hasProgress: true, progressAt: expect.any(Number) }] } },
   });
   expect(output).not.toContain('SECRET');

@@ -120,6 +120,11 @@ const currentSchema = v.object({
   recent: v.optional(v.object({ firstFailure: optionalNumber, failed: count, completed: count })),
   /** The latest add that was ignored, and the job that already had its id. */
   duplicate: v.optional(v.object({ at: number, job })),
+  /**
+   * The adds that deduplication has dropped since a job was last added, which was at `addedAt` if that was sampled. The
+   * other fields describe the latest: its time, its key’s PTTL, and the job that held its id, with a score if delayed.
+   */
+  deduplicated: v.optional(v.object({ count, addedAt: optionalNumber, at: number, ttl: optionalNumber, job })),
   /** The latest `active` events, newest first. */
   starts: luaArray(
     v.object({

@@ -107,19 +107,34 @@ local function noteEvent(name, id, at, dueAt)
   history[#history + 1] = letter
 end
 
+-- The adds that deduplication has dropped since a job was last added. The deduplication id is never returned.
+local dropped, addedAt, rescheduled, dropEvent
+local function noteDrop(name, id, at, deduplicationId)
+  if name == "added" and not id:find("^repeat:") then addedAt = at end
+  if deduplicationId and id ~= rescheduled and name == (dropEvent or name) then
+    dropEvent = name -- BullMQ 5 reports each drop as both deduplicated and debounced.
+    dropped = dropped or {count = 0, at = at, ttl = read("PTTL", "de:" .. deduplicationId), job = id}
+    dropped.count = dropped.count + 1
+  end
+  if not deduplicationId then rescheduled = name == "delayed" and id end
+end
+
 local cursor, pageSize, total, bytes = "+", 5, 0, 0
 while true do
   local page = read("XREVRANGE", "events", cursor, "-", "COUNT", pageSize) or {}
   for _, entry in ipairs(page) do
-    local values, name, id, dueAt = entry[2], "", "", nil
+    local values, name, id, dueAt, deduplicationId = entry[2], "", "", nil, nil
     for i = 2, #values, 2 do
       local field, value = values[i - 1], values[i]
       bytes = bytes + #value
       if field == "event" then name = value
       elseif field == "jobId" then id = value
+      elseif field == "deduplicationId" or field == "debounceId" then deduplicationId = value
       elseif field == "delay" then dueAt = number(value, "^%d+$") end
     end
-    noteEvent(name, id, tonumber(entry[1]:match("%d+")), dueAt)
+    local at = tonumber(entry[1]:match("%d+"))
+    noteEvent(name, id, at, dueAt)
+    if not addedAt then noteDrop(name, id, at, deduplicationId) end
     total = total + 1
     events.truncated = total % 5 == 0 and (total == 1000 or bytes > 250000 or finished >= 100)
     if events.truncated then break end
@@ -132,6 +147,10 @@ while true do
 end
 for _, start in ipairs(starts) do start.job = readJob(start.job) end
 out.events, out.starts, out.history = events, starts, table.concat(history)
+if dropped then
+  dropped.job, dropped.addedAt = readJob(dropped.job, read("ZSCORE", "delayed", dropped.job)), addedAt
+  out.deduplicated = dropped
+end
 
 -- The size of each key, its first jobs, and the last ones where that matters
 local function readList(key, from, to)

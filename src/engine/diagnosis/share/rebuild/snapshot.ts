@@ -17,7 +17,7 @@ export function rebuildServerFacts(server: ServerFacts, policy: Policy): ServerF
 
 /** Names every field explicitly, so that one added to the schema is never shared by accident. */
 export function rebuildSnapshot(snapshot: Snapshot, policy: Policy): Snapshot {
-  const { keys, meta, events, recent, duplicate, scan, limiterCount } = snapshot;
+  const { keys, meta, events, recent, duplicate, deduplicated, scan, limiterCount } = snapshot;
   const text = (kind: 'id' | 'key' | 'queue' | 'text', value: string): string => toText(policy[kind](toBytes(value)));
   const number = (kind: NumberKind) => (value: number | undefined) =>
     value === undefined ? undefined : policy.number(value, kind);
@@ -116,6 +116,16 @@ export function rebuildSnapshot(snapshot: Snapshot, policy: Policy): Snapshot {
     },
     duplicate:
       duplicate && time(duplicate.at) !== undefined ? { at: duplicate.at, job: job(duplicate.job) } : undefined,
+    deduplicated:
+      deduplicated && time(deduplicated.at) !== undefined
+        ? {
+            count: size(deduplicated.count),
+            addedAt: time(deduplicated.addedAt),
+            at: deduplicated.at,
+            ttl: duration(deduplicated.ttl),
+            job: job(deduplicated.job, 'delayed'),
+          }
+        : undefined,
     starts: snapshot.starts
       .filter(({ at, ended }) => time(at) !== undefined && (!ended || time(ended.at) !== undefined))
       .map(({ at, ended, job: started }) => ({
