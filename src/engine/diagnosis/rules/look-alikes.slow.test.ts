@@ -21,6 +21,9 @@ const poll = (pause: number, until = Infinity): string => `
     const job = await manual.getNextJob('token', { block: false });
     await (job ? job.moveToCompleted(1, 'token', false) : sleep(${pause * SECOND}));
   }`;
+const adds = (options: string, seconds = 1): string =>
+  `const add = () => queue.add('sync', {}, ${options}); await add(); ${every(seconds, 'await add();')}`;
+const throttle = (ttl: number): string => `{ deduplication: { id: 'a', ttl: ${ttl * SECOND} } }`;
 const TRAFFIC = every(4, `await queue.add('send', {});`);
 
 async function verdicts(program: string, seconds: number): Promise<string> {
@@ -116,6 +119,40 @@ describe('debouncing', () => {
     ],
   ])('%s', async (_, program, expected) => {
     expect(await verdicts(worker() + TRAFFIC + program, 100)).toBe(expected);
+  });
+});
+
+describe('deduplication as the only source of jobs', () => {
+  const EXTENDED = `{ deduplication: { id: 'a', ttl: 5000, extend: true } }`;
+
+  test.each([
+    ['a throttle of 5 s', adds(throttle(5)), 183, HEALTHY],
+    ['a throttle of a minute, late in its window', adds(throttle(60)), 175, HEALTHY],
+    ['a throttle of 5 minutes that has let jobs through', adds(throttle(300), 10), 850, HEALTHY],
+    ['a throttle of 10 minutes in its first window', adds(throttle(600)), 180, 'note: deduplicated-adds'],
+    ['an hourly throttle that has let jobs through', adds(throttle(3600), 60), 9000, 'note: deduplicated-adds'],
+    ['an hourly throttle in its first window', adds(throttle(3600)), 180, 'warning: deduplicated-adds'],
+    ['drops that fill the sample of events', adds(throttle(3600), 0.02), 30, 'warning: deduplicated-adds'],
+    ['a short TTL that every add extends', adds(EXTENDED), 180, 'note: deduplicated-adds'],
+  ])('%s', async (_, program, seconds, expected) => {
+    expect(await verdicts(worker() + program, seconds)).toBe(expected);
+  });
+
+  test('an hourly throttle raises no alarm while other jobs arrive', async () => {
+    expect(await verdicts(worker() + TRAFFIC + adds(throttle(3600), 0.5), 103)).toBe(HEALTHY);
+  });
+});
+
+describe('a hung job', () => {
+  const HANGS = worker(`if (job.name === 'hang') await new Promise(() => {});`);
+
+  test('leads while other jobs keep arriving behind it', async () => {
+    expect(await verdicts(`${HANGS} await queue.add('hang', {}); ${TRAFFIC}`, 180)).toBe('warning: long-running');
+  });
+
+  test('doesn’t take the blame for a backlog while other slots are working', async () => {
+    const program = `${HANGS} await queue.add('hang', {}); await sleep(100); ${worker('await sleep(25_000);')} ${TRAFFIC}`;
+    expect(await verdicts(program, 180)).toBe('warning: backlog, note: long-running');
   });
 });
 
