@@ -1,6 +1,6 @@
 /** What the reader does before the page's scripts arrive takes effect afterwards, once. */
 import type { Locator, Page } from '@playwright/test';
-import { RELEASES } from '#tests/released/releases.ts';
+import { readList, storageOf } from '#tests/released/releases.ts';
 import { stepOf } from './figures.ts';
 import { expect, scrollOf, test, wake } from './fixtures.ts';
 
@@ -146,7 +146,9 @@ async function reloadAndPress(page: Page, ...names: string[]): Promise<void> {
   await page.waitForTimeout(500);
 }
 
-const SAVED = RELEASES.find(({ name }) => name === 'f111dcf4')!;
+const STORED = storageOf('f111dcf4').localStorage;
+/** Later entries overwrite earlier ones, so each page gets its newest session. */
+const SESSIONS = readList('sessions');
 
 /** The reader's drafts and sessions, without the times when they were saved, and the lessons they read. Runs in the page. */
 function readSavedWork(): unknown {
@@ -184,7 +186,7 @@ for (const path of [
         Object.assign(localStorage, stored);
         for (const { key, text } of sessions) sessionStorage.setItem(key, `${location.href}\n${text}`);
       },
-      { stored: SAVED.localStorage, sessions: SAVED.sessionStorage },
+      { stored: STORED, sessions: SESSIONS },
     );
     const release = await openWithoutScripts(page);
     const before = await page.evaluate(readSavedWork);

@@ -5,6 +5,7 @@ import { Queue } from 'bullmq';
 import { LIMITS } from '#engine/diagnosis/parse/limits.ts';
 import { fromFragment, toFragment } from '#engine/diagnosis/share/link.ts';
 import { findRedisCli, RealRedis } from '#tests/helpers/real-redis.ts';
+import { readList } from '#tests/released/releases.ts';
 import { COLOURS, expectNoAxeViolations } from './axe.ts';
 import { expect, test } from './fixtures.ts';
 
@@ -144,9 +145,7 @@ test('lists elements in Redis’s order, decodes them and filters them', async (
 });
 
 test('released links list the same elements', async ({ page }) => {
-  const links: { link: string; keys: string[] }[] = JSON.parse(
-    readFileSync('tests/released/fixtures/b10281a/links.json', 'utf8'),
-  );
+  const links = readList('links').filter(({ release }) => release === 'b10281a');
   const describeLists = (): Promise<string[]> =>
     page.locator('.inspector ol[data-key]').evaluateAll((lists) =>
       lists.map((list) => {

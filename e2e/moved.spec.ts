@@ -6,7 +6,7 @@ import { MOVES } from '#progress/moves.ts';
 import { redirectFor } from '#progress/redirect.ts';
 import { exerciseOn } from '#site/build/course-files.ts';
 import { COURSE } from '#site/course-map.ts';
-import { RELEASES, storedUnder, type Release } from '#tests/released/releases.ts';
+import { listAddresses, readList, readRoutes, storedUnder, type Entries } from '#tests/released/releases.ts';
 import { positionOf } from './figures.ts';
 import { expect, test, wake } from './fixtures.ts';
 
@@ -24,7 +24,7 @@ test('every released or moved route and anchor resolves', { tag: '@quick' }, asy
   }
 
   const problems: string[] = [];
-  for (const address of new Set([...RELEASES.flatMap(({ addresses }) => addresses), ...MOVED])) {
+  for (const address of new Set([...listAddresses(readRoutes()), ...MOVED])) {
     if (!(await exists(parseItem(address).path)) || !(await exists(redirectFor(address) ?? address))) {
       problems.push(`${address} is gone: add it to src/progress/moves.ts`);
     }
@@ -61,41 +61,40 @@ test('scrolls to a renamed heading without trapping the Back button', async ({ p
 const kinds = new Set<string>();
 const isNewKind = (kind: string): boolean => kinds.size < kinds.add(kind).size;
 
-for (const { name, sessionStorage: sessions } of RELEASES) {
-  for (const { path, key, text, part, steps, keys } of sessions) {
-    if (!isNewKind(`session ${key} ${text.includes('queueSnapshot')}`)) continue;
-    test(`restores the session that ${name} saved on ${path}`, async ({ page }) => {
-      await page.goto(path);
-      await page.addInitScript((item) => sessionStorage.setItem(item.key, `${location.href}\n${item.text}`), {
-        key,
-        text,
-      });
-      await page.reload();
-      const restored = page.locator(part);
-      await wake(restored);
-      if (part.startsWith('figure')) await expect.poll(() => positionOf(restored)).toBe(steps);
-      else await expect(restored).toContainText(keys[0]?.split(/[:,] |=/)[1] ?? firstJobOfSnapshot(text));
+for (const { release: name, path, key, text, part, steps, keys } of readList('sessions')) {
+  if (!isNewKind(`session ${key} ${text.includes('queueSnapshot')}`)) continue;
+  test(`restores the session that ${name} saved on ${path}`, async ({ page }) => {
+    await page.goto(path);
+    await page.addInitScript((item) => sessionStorage.setItem(item.key, `${location.href}\n${item.text}`), {
+      key,
+      text,
     });
-  }
+    await page.reload();
+    const restored = page.locator(part);
+    await wake(restored);
+    if (part.startsWith('figure')) await expect.poll(() => positionOf(restored)).toBe(steps);
+    else await expect(restored).toContainText(keys[0]?.split(/[:,] |=/)[1] ?? firstJobOfSnapshot(text));
+  });
 }
 
-for (const release of RELEASES) {
-  const { name, lab, scoreLinks, sizing, localStorage: stored } = release;
+for (const { release: name, ...sizing } of readList('sizing')) {
+  test(`restores the calculator's fields that ${name} saved`, async ({ page }) => {
+    await page.goto('/production/capacity/');
+    await page.evaluate((text) => sessionStorage.setItem('sizing', `${location.href}\n${text}`), sizing.text);
+    await page.reload();
+    await page.locator('[data-sizing]').scrollIntoViewIfNeeded();
+    for (const [label, text] of Object.entries(sizing.fields))
+      await expect(page.getByRole('textbox', { name: label })).toHaveValue(text);
+    await expect(page.locator('[data-at-a-time]')).toBeVisible();
+  });
+}
 
-  if (sizing && isNewKind(`sizing ${sizing.text}`))
-    test(`restores the calculator's fields that ${name} saved`, async ({ page }) => {
-      await page.goto('/production/capacity/');
-      await page.evaluate((text) => sessionStorage.setItem('sizing', `${location.href}\n${text}`), sizing.text);
-      await page.reload();
-      await page.locator('[data-sizing]').scrollIntoViewIfNeeded();
-      for (const [label, text] of Object.entries(sizing.fields))
-        await expect(page.getByRole('textbox', { name: label })).toHaveValue(text);
-      await expect(page.locator('[data-at-a-time]')).toBeVisible();
-    });
+for (const sample of readList('storage')) {
+  const { release: name, localStorage: stored } = sample;
 
   if (isNewKind(`preferences ${'missed-questions' in stored}`))
     test(`restores the theme, route and missed questions that ${name} saved`, async ({ page }) => {
-      await openWithStorage(page, '/review/', release);
+      await openWithStorage(page, '/review/', sample);
       await expect(page.locator('html')).toHaveAttribute('data-theme', stored['starlight-theme']!);
       const misses = stored['missed-questions']?.split(' ');
       await expect(page.locator('.review')).toContainText(
@@ -110,17 +109,17 @@ for (const release of RELEASES) {
 
   if (stored['playback-speed'] && isNewKind('playback speed'))
     test(`restores the playback speed that ${name} saved`, async ({ page }) => {
-      await openWithStorage(page, '/r4-01/zrangebyscore-promotion/?claim-race=1.finish', release);
+      await openWithStorage(page, '/r4-01/zrangebyscore-promotion/?claim-race=1.finish', sample);
       await expect(page.getByRole('button', { name: `Speed: ${stored['playback-speed']}×` }).first()).toBeVisible();
     });
 
-  for (const [exercise, source] of storedUnder('exercise-', release)) {
+  for (const [exercise, source] of storedUnder('exercise-', sample)) {
     if (!isNewKind('exercise draft')) continue;
     test(`restores the draft of ${exercise} that ${name} saved`, ({ page }) =>
-      expectExercise(page, release, exercise, source));
+      expectExercise(page, sample, exercise, source));
   }
 
-  for (const [id, json] of storedUnder('lab-draft:', release)) {
+  for (const [id, json] of storedUnder('lab-draft:', sample)) {
     const { owner, spec } = JSON.parse(json) as Program;
     // An owner can have several drafts, in any order, but its page reopens only one of them.
     const reopened = stored[`last-draft:${owner}`];
@@ -129,26 +128,26 @@ for (const release of RELEASES) {
     if (!isNewKind(`draft ${owner} ${fields}`)) continue;
     if (owner === 'build') {
       test(`restores the build draft ${id} that ${name} saved`, async ({ page }) => {
-        await openWithStorage(page, '/build/', release);
+        await openWithStorage(page, '/build/', sample);
         await expectSource(page.getByRole('textbox', { name: 'Code of' }), spec.files[0]!.source);
       });
       continue;
     }
     if (owner?.startsWith('exercise/')) {
       test(`restores the draft of ${owner} that ${name} saved`, ({ page }) =>
-        expectExercise(page, release, owner.slice('exercise/'.length), spec.files[0]!.source));
+        expectExercise(page, sample, owner.slice('exercise/'.length), spec.files[0]!.source));
       continue;
     }
     if (owner?.startsWith('score/')) {
       test(`restores the formula for ${owner} that ${name} saved`, async ({ page }) => {
         const { source } = spec.files[0]!;
-        await openWithStorage(page, `/score/#${owner.slice('score/'.length)}`, release);
+        await openWithStorage(page, `/score/#${owner.slice('score/'.length)}`, sample);
         await expect(formulaOf(page)).toHaveValue(owner === 'score/your-own' ? JSON.parse(source).text : source);
       });
       continue;
     }
     test(`restores the lab draft ${id} that ${name} saved`, async ({ page }) => {
-      await openWithStorage(page, '/lab/', release);
+      await openWithStorage(page, '/lab/', sample);
       await page.getByRole('button', { name: 'Drafts' }).click();
       await page.getByRole('combobox', { name: 'Your drafts' }).selectOption(`lab-draft:${id}`);
       for (const file of spec.files) {
@@ -157,25 +156,25 @@ for (const release of RELEASES) {
       }
     });
   }
+}
 
-  for (const { link, tab, formula, result } of scoreLinks) {
-    if (!isNewKind(`score link ${tab} ${result} ${link.includes('settings')}`)) continue;
-    test(`opens the link to ${tab} of Write the score (${result}) that ${name} shared`, async ({ page }) => {
-      await page.goto(link);
-      await expect(formulaOf(page)).toHaveValue(formula);
-      await expect(page.locator('[data-score-result]')).toHaveAttribute('data-score-result', result);
-    });
-  }
+for (const { release: name, link, tab, formula, result } of readList('score')) {
+  if (!isNewKind(`score link ${tab} ${result} ${link.includes('settings')}`)) continue;
+  test(`opens the link to ${tab} of Write the score (${result}) that ${name} shared`, async ({ page }) => {
+    await page.goto(link);
+    await expect(formulaOf(page)).toHaveValue(formula);
+    await expect(page.locator('[data-score-result]')).toHaveAttribute('data-score-result', result);
+  });
+}
 
-  if (lab && isNewKind('lab link')) {
-    test(`runs the lab link that ${name} shared`, async ({ page }) => {
-      await page.goto(lab.link);
-      await expect(page.getByText('This code came from a link')).toBeVisible();
-      await page.getByRole('button', { name: 'Run', exact: true }).click();
-      await expect(page.locator('[data-lab-state]')).toHaveAttribute('data-lab-state', 'done', { timeout: 30_000 });
-      await expect(page.locator('[data-lab-console]')).toHaveText(lab.console);
-    });
-  }
+for (const { release: name, ...lab } of readList('lab').slice(0, 1)) {
+  test(`runs the lab link that ${name} shared`, async ({ page }) => {
+    await page.goto(lab.link);
+    await expect(page.getByText('This code came from a link')).toBeVisible();
+    await page.getByRole('button', { name: 'Run', exact: true }).click();
+    await expect(page.locator('[data-lab-state]')).toHaveAttribute('data-lab-state', 'done', { timeout: 30_000 });
+    await expect(page.locator('[data-lab-console]')).toHaveText(lab.console);
+  });
 }
 
 const formulaOf = (page: Page): Locator => page.getByRole('textbox', { name: 'score' }).first();
@@ -185,10 +184,10 @@ function firstJobOfSnapshot(text: string): string {
   return /"jobs":\[\{[^}]*"id":"([^"]+)"/.exec(text)![1]!;
 }
 
-async function openWithStorage(page: Page, path: string, release: Release): Promise<void> {
+async function openWithStorage(page: Page, path: string, sample: Entries['storage']): Promise<void> {
   await page.addInitScript((items) => {
     if (window === top) Object.assign(localStorage, items);
-  }, release.localStorage);
+  }, sample.localStorage);
   await page.goto(path);
 }
 
@@ -197,8 +196,8 @@ async function expectSource(editor: Locator, source: string): Promise<void> {
   await expect.poll(() => editor.locator('.cm-line').allTextContents()).toEqual(source.split('\n'));
 }
 
-async function expectExercise(page: Page, release: Release, exercise: string, source: string): Promise<void> {
-  await openWithStorage(page, COURSE.find((lesson) => exerciseOn(lesson) === exercise)!.url, release);
+async function expectExercise(page: Page, sample: Entries['storage'], exercise: string, source: string): Promise<void> {
+  await openWithStorage(page, COURSE.find((lesson) => exerciseOn(lesson) === exercise)!.url, sample);
   const card = page.locator('[data-exercise]');
   await card.getByRole('button', { name: 'Open the exercise' }).click();
   await expectSource(card.getByRole('textbox', { name: 'Code of' }), source);

@@ -1,6 +1,6 @@
 /** Where “Continue” leads: what moves the reader's place, and what leaves it alone. */
 import type { Locator, Page } from '@playwright/test';
-import { RELEASES } from '#tests/released/releases.ts';
+import { storageOf } from '#tests/released/releases.ts';
 import { expect, test } from './fixtures.ts';
 import { answerRightly, arriveAt, endingOf, nextLink, readToTheEnd, searchFor } from './reading.ts';
 
@@ -95,7 +95,7 @@ test('finishes a lesson that was entered at a section only after its opening has
 });
 
 test('keeps the place of an earlier reader who never chose a route', async ({ page }) => {
-  const { progress, route } = RELEASES.find(({ name }) => name === '58b64ad')!.localStorage;
+  const { progress, route } = storageOf('58b64ad').localStorage;
   expect(route).toBeUndefined();
   const stored = JSON.stringify({ ...JSON.parse(progress!), last: '/r4-05/' });
   await page.addInitScript((text) => void (localStorage['progress'] ??= text), stored);

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { MAX_FILE_BYTES } from '#site/progress/limit.ts';
 import { coursePage } from '#site/course-map.ts';
-import { RELEASES } from '#tests/released/releases.ts';
+import { storageOf } from '#tests/released/releases.ts';
 import { expectNoAxeViolations } from './axe.ts';
 import { expect, fillStorage, test } from './fixtures.ts';
 import { EDITION } from '#progress/progress.ts';
@@ -148,13 +148,13 @@ test('code written in one browser opens in another', async ({ page }) => {
 });
 
 test('opens stored progress from the first release and shows retired questions apart', async ({ page }) => {
-  const stored = RELEASES.find(({ name }) => name === '58b64ad')!.localStorage;
+  const stored = storageOf('58b64ad').localStorage;
   await page.addInitScript((items) => Object.assign(localStorage, items), stored);
   await page.goto('/');
   await expect(page.locator('html')).toHaveAttribute('data-theme', stored['starlight-theme']);
   await expect(place(page)).toHaveText(/13 of \d+ lessons read, .* retired questions\.$/);
   expect(await countAnswers(page)).toBe(32);
-  await importFile(page, RELEASES.find(({ name }) => name === 'b10281a')!.progressFile);
+  await importFile(page, storageOf('b10281a').progressFile);
   await expect(place(page)).toContainText(/24 of \d+ lessons read/);
   expect(await countAnswers(page)).toBeGreaterThanOrEqual(55);
 });

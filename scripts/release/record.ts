@@ -1,13 +1,14 @@
 /** `npm run record-release [-- CLONE]`: records what a release publishes and stores. See docs/compatibility.md. */
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { chromium } from '@playwright/test';
 import { Child } from '#tests/helpers/child.ts';
-import { RELEASES } from '#tests/released/releases.ts';
+import { readReleases, type Entries } from '#tests/released/releases.ts';
 import { exitWith, log } from '../cli.mjs';
 import { findProgram } from '../setup/programs.mjs';
+import { addDigests } from './digests.ts';
 import { recordEmbeds, recordLessons } from './lessons.ts';
+import { addRelease, type Release } from './merge.ts';
 import { Recorder } from './recorder.ts';
 import { listRoutes } from './routes.ts';
 import {
@@ -25,16 +26,14 @@ if (path.startsWith('-') || extra.length > 0) exitWith({ message: 'Usage: npm ru
 const clone = resolve(path);
 
 const commit = git('rev-parse', 'HEAD');
-const recorded = RELEASES.find(({ name }) => commit.startsWith(name));
-if (recorded) exitWith({ message: `${recorded.name} is already recorded, and a recording must never change.` });
-if (git('status', '--porcelain')) exitWith({ message: `${clone} has uncommitted changes, so it is not a release.` });
-
-const files = await record();
-// Nothing is written until everything has been recorded, so a failed run can simply be repeated.
-const folder = `tests/released/fixtures/${commit.slice(0, 8)}`;
-mkdirSync(folder);
-for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), `${text.trimEnd()}\n`);
-log(`Recorded ${folder}. Run "npm test -- tests/released", and commit the folder with the new snapshot entries.`);
+if (readReleases().some((name) => commit.startsWith(name))) {
+  log(`${commit.slice(0, 8)} is already recorded, so nothing has changed.`);
+} else {
+  if (git('status', '--porcelain')) exitWith({ message: `${clone} has uncommitted changes, so it is not a release.` });
+  // Nothing is written until everything has been recorded, so a failed run can simply be repeated.
+  addRelease(await record());
+  log('Added what is new to tests/released/fixtures/. Run "npm test -- tests/released", and commit the changes.');
+}
 
 /** Runs Git in the clone, and exits with a message if that fails. */
 function git(...args: string[]): string {
@@ -45,8 +44,8 @@ function git(...args: string[]): string {
   }
 }
 
-/** Builds and serves the clone, and uses it as one reader would. Returns the text of each file, by name. */
-async function record(): Promise<Record<string, string>> {
+/** Builds and serves the clone, and uses it as one reader would. */
+async function record(): Promise<Release> {
   log(`Building ${commit.slice(0, 8)} …`);
   Object.assign(process.env, { PORT: '0', BASE_PATH: '' });
   const address = /http:\/\/localhost:\d+\//;
@@ -66,25 +65,21 @@ async function record(): Promise<Record<string, string>> {
     for (const step of [recordLessons, recordEmbeds, recordPlayground, recordInspector, writeDrafts])
       await step(recorder, dist);
     const lab = await recordLab(recorder);
-    const scoreLinks = await recordScore(recorder);
+    const score = await recordScore(recorder);
     const sizing = await recordSizing(recorder);
-    const progress = await downloadProgress(recorder);
-    const localStorage = await page.evaluate(() => ({ ...window.localStorage }));
+    const progressFile = await downloadProgress(recorder);
+    const localStorage = await page.evaluate<Entries['storage']['localStorage']>('({ ...localStorage })');
     return {
-      'routes.txt': listRoutes(dist).join('\n'),
-      'links.json': stringifyList(recorder.links),
-      'progress.json': progress,
-      'storage.json': JSON.stringify({ localStorage, sessionStorage: recorder.sessions, sizing }, null, 2),
-      'lab.json': JSON.stringify(lab, null, 2),
-      'score.json': stringifyList(scoreLinks),
+      name: commit.slice(0, 8),
+      routes: listRoutes(dist),
+      ...(await addDigests(recorder)),
+      lab: [lab],
+      score,
+      sizing: [sizing],
+      storage: [{ localStorage, progressFile }],
     };
   } finally {
     await browser.close();
     await server.stop();
   }
-}
-
-/** Writes JSON with one item per line, which is easier to search and review. */
-function stringifyList(items: readonly object[]): string {
-  return `[\n${items.map((item) => JSON.stringify(item)).join(',\n')}\n]`;
 }

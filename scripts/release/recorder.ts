@@ -1,14 +1,14 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { toText } from '#engine/redis/index.ts';
 import { abbreviate } from '#tests/released/keys.ts';
-import type { Recording, Release } from '#tests/released/releases.ts';
+import type { Entries, Recording } from '#tests/released/releases.ts';
 import { contentOf } from '../../e2e/figures.ts';
 
 /** Collects the links and saved sessions of one browser tab, each with what the page showed. */
 export class Recorder {
   readonly page: Page;
-  readonly links: Release['links'][number][] = [];
-  readonly sessions: Release['sessionStorage'][number][] = [];
+  readonly links: Omit<Entries['links'], 'digest'>[] = [];
+  readonly sessions: Omit<Entries['sessions'], 'digest'>[] = [];
 
   constructor(page: Page) {
     this.page = page;

@@ -2,6 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fromHtml } from 'hast-util-from-html';
 import type { Nodes } from 'hast';
+import type { Routes } from '#tests/released/releases.ts';
 
 /** Bundles have a hash in their names, so nobody can link to them. */
 const UNPUBLISHED = /^_astro\/|\.(?:br|gz)$/;
@@ -16,14 +17,15 @@ function listAnchors(node: Nodes, isInMain = false): string[] {
   return [...own, ...node.children.flatMap((child) => listAnchors(child, isInMain || tagName === 'main'))];
 }
 
-/** Lists each file of a built site as a line of `routes.txt`: its path, followed by a page's anchors. */
-export function listRoutes(dist: string): string[] {
-  return globSync('**/*.*', { cwd: dist })
-    .map((file) => file.replaceAll('\\', '/'))
-    .filter((file) => !UNPUBLISHED.test(file))
-    .map((file) => {
-      const anchors = file.endsWith('index.html') ? listAnchors(fromHtml(readFileSync(join(dist, file), 'utf8'))) : [];
-      return [`/${file.replace(/index\.html$/, '')}`, ...new Set(anchors)].join(' ');
-    })
-    .toSorted();
+/** Lists each file of a built site by its path, with a page's anchors. */
+export function listRoutes(dist: string): Routes {
+  const files = globSync('**/*.*', { cwd: dist }).map((file) => file.replaceAll('\\', '/'));
+  return new Map(
+    files
+      .filter((file) => !UNPUBLISHED.test(file))
+      .map((file) => [
+        `/${file.replace(/index\.html$/, '')}`,
+        file.endsWith('index.html') ? [...new Set(listAnchors(fromHtml(readFileSync(join(dist, file), 'utf8'))))] : [],
+      ]),
+  );
 }

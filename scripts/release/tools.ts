@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Locator } from '@playwright/test';
 import { LEVELS } from '#practice/score/levels/levels.ts';
-import type { Release } from '#tests/released/releases.ts';
+import type { Entries } from '#tests/released/releases.ts';
 import { wake } from '../../e2e/fixtures.ts';
 import type { Recorder } from './recorder.ts';
 
@@ -74,7 +74,7 @@ export async function writeDrafts(recorder: Recorder): Promise<void> {
   await expect(page.getByRole('region', { name: 'Result' })).toContainText('Step 1 passes.', RUN);
 }
 
-export async function recordLab(recorder: Recorder): Promise<NonNullable<Release['lab']>> {
+export async function recordLab(recorder: Recorder): Promise<Entries['lab']> {
   const { page } = recorder;
   await page.goto('/lab/');
   await append(page.getByRole('textbox', { name: /^Code of/ }), "console.log('all added');\n");
@@ -85,9 +85,9 @@ export async function recordLab(recorder: Recorder): Promise<NonNullable<Release
 }
 
 /** Solves each level, and checks a formula both with the page's guesses and with a range of the reader's own. */
-export async function recordScore(recorder: Recorder): Promise<Release['scoreLinks']> {
+export async function recordScore(recorder: Recorder): Promise<Entries['score'][]> {
   const { page } = recorder;
-  const links: Release['scoreLinks'][number][] = [];
+  const links: Entries['score'][] = [];
   const field = page.getByRole('textbox', { name: 'score' }).first();
   async function addLink(tab: string, result: string): Promise<void> {
     await expect(page.locator('[data-score-result]')).toHaveAttribute('data-score-result', result, RUN);
@@ -112,7 +112,7 @@ export async function recordScore(recorder: Recorder): Promise<Release['scoreLin
 }
 
 /** Fills in the capacity calculator, and returns what it saved along with what was typed. */
-export async function recordSizing({ page }: Recorder): Promise<NonNullable<Release['sizing']>> {
+export async function recordSizing({ page }: Recorder): Promise<Entries['sizing']> {
   const fields = {
     'Jobs per minute': '20/s',
     'Average duration in seconds': '1.5',

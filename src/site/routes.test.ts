@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { EDITION, EMPTY_PROGRESS, markAnswered, markReached, markRead } from '#progress/progress.ts';
 import { toProgress } from '#progress/progress-format.ts';
 import { hasFinished, isNew, stopsLeft, type Stop } from '#progress/stops.ts';
-import { RELEASES, type Release } from '../../tests/released/releases.ts';
+import { readList } from '../../tests/released/releases.ts';
 import { withoutDeeper } from './build/course-files.ts';
 import { coursePage, LESSONS } from './course-map.ts';
 import { rateSkill, SKILLS, stopsOf } from './finish/skills.ts';
@@ -20,7 +20,7 @@ const EDITION_RULE =
 const BEFORE_EDITIONS = new Set(['58b64ad', 'b10281a', 'df4b463']);
 
 /** Whether a release had a build step or an incident. Early ones had no anchors for steps, and only a title's for incidents. */
-function hadTask({ addresses }: Release, { kind, url }: Stop): boolean {
+function hadTask(addresses: readonly string[], { kind, url }: Stop): boolean {
   if (kind === 'step') return addresses.includes(url) || !addresses.includes('/build/#step-1');
   return kind === 'incident' && [url, `${url}-title`].some((address) => addresses.includes(address));
 }
@@ -60,13 +60,13 @@ test('keeps the core path finished for a reader of the first edition', () => {
   expect(hasFinished([...core, '/r4-03/zpopmin/'].reduce(markRead, start), STOPS.core)).toBe(true);
 });
 
-test.each(RELEASES.filter(({ name }) => !BEFORE_EDITIONS.has(name)))(
-  'requires no later stop from a reader who finished release $name',
-  (release) => {
-    const pages = release.addresses.filter((url) => url.endsWith('/')).map((url) => [url, { read: true, right: [] }]);
-    const { progress } = toProgress({ ...JSON.parse(release.localStorage.progress), pages: Object.fromEntries(pages) });
+test.each(readList('editions').filter(({ release }) => !BEFORE_EDITIONS.has(release)))(
+  'requires no later stop from a reader who finished release $release',
+  ({ version, edition, addresses }) => {
+    const pages = addresses.filter((url) => url.endsWith('/')).map((url) => [url, { read: true, right: [] }]);
+    const { progress } = toProgress({ version, edition, last: '/', pages: Object.fromEntries(pages) });
     const required = stopsLeft(progress!, [...STOPS.core, ...STOPS.full])
-      .filter((stop) => !isNew(progress!, stop) && !hadTask(release, stop))
+      .filter((stop) => !isNew(progress!, stop) && !hadTask(addresses, stop))
       .map(({ url }) => url);
     expect(required, `These stops would make a finished course unfinished. ${EDITION_RULE}`).toEqual([]);
   },

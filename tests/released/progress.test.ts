@@ -12,7 +12,7 @@ import { questionsOn } from '#site/build/course-files.ts';
 import { coursePage } from '#site/course-map.ts';
 import { readFile } from '#site/progress/file-format.ts';
 import { figuresOn, listChallenges } from './figures.ts';
-import { RELEASES } from './releases.ts';
+import { readList } from './releases.ts';
 
 const FIELDS = [
   ['question', 'right'],
@@ -27,7 +27,7 @@ async function exists(kind: 'question' | 'challenge', { path, name }: Item): Pro
   return (await Promise.all(figuresOn(path).map(listChallenges))).flat().includes(name);
 }
 
-describe.each(RELEASES)('$name', ({ progressFile, localStorage }) => {
+describe.each(readList('storage'))('$release', ({ progressFile, localStorage }) => {
   test.each([
     ['downloaded', progressFile, async (json) => (await readFile(new Blob([json]))).backup],
     ['stored', localStorage.progress, parseProgress],

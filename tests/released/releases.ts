@@ -1,59 +1,69 @@
-/** Loads what each release published and stored. See docs/compatibility.md. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+/** The record of what releases have published and stored. See docs/compatibility.md. */
+import { readFileSync } from 'node:fs';
 
 /** What a release showed for a link or a saved session. */
 export interface Recording {
   /** CSS selector of the figure or tool. */
   readonly part: string;
   readonly steps: number;
-  /** The current line of a script figure, if its source was showing. */
-  readonly line?: string;
+  /** The current line of a script figure. */
+  readonly line?: string | undefined;
   /** `key: member=score, …` for each key that was drawn. */
   readonly keys: readonly string[];
 }
 
-export interface Release {
-  readonly name: string;
-  /** Every route, alone and with each of its anchors. */
-  readonly addresses: readonly string[];
-  readonly links: readonly (Recording & { readonly link: string })[];
-  readonly progressFile: string;
-  /** A lab link and what running it printed. Early releases had no lab. */
-  readonly lab?: { readonly link: string; readonly console: string };
-  /** Links to Write the score, with the formula and the verdict that each showed. */
-  readonly scoreLinks: readonly Readonly<Record<'link' | 'tab' | 'formula' | 'result', string>>[];
-  readonly localStorage: Readonly<Record<string, string>> & { readonly progress: string };
-  readonly sessionStorage: readonly (Recording & Readonly<Record<'path' | 'key' | 'text', string>>)[];
+/** What each list of the record holds, by the name of its file. */
+export interface Entries {
+  /** `digest` covers every key, drawn or not. */
+  readonly links: Recording & Readonly<Record<'link' | 'digest', string>>;
+  /** What a page saved in sessionStorage. */
+  readonly sessions: Recording & Readonly<Record<'path' | 'key' | 'text' | 'digest', string>>;
+  /** A lab link and what running it printed. */
+  readonly lab: Readonly<Record<'link' | 'console', string>>;
+  /** A link to Write the score, with the formula and the verdict that it showed. */
+  readonly score: Readonly<Record<'link' | 'tab' | 'formula' | 'result', string>>;
   /** What the capacity calculator saved in sessionStorage, and the text of each field by its label. */
-  readonly sizing?: { readonly text: string; readonly fields: Readonly<Record<string, string>> };
-}
-
-const FIXTURES = new URL('fixtures/', import.meta.url);
-
-function loadRelease(name: string): Release {
-  const read = (file: string): string => readFileSync(new URL(`${name}/${file}`, FIXTURES), 'utf8');
-  const has = (file: string): boolean => existsSync(new URL(`${name}/${file}`, FIXTURES));
-  const routes = read('routes.txt')
-    .trim()
-    .split(/\r?\n/)
-    .map((line) => line.split(' '));
-  return {
-    name,
-    addresses: routes.flatMap(([path = '', ...anchors]) => [path, ...anchors.map((anchor) => path + anchor)]),
-    links: JSON.parse(read('links.json')),
-    progressFile: read('progress.json'),
-    ...(has('lab.json') && { lab: JSON.parse(read('lab.json')) }),
-    scoreLinks: has('score.json') ? JSON.parse(read('score.json')) : [],
-    ...JSON.parse(read('storage.json')),
+  readonly sizing: { readonly text: string; readonly fields: Readonly<Record<string, string>> };
+  /** The format of a release's progress, and the pages and tasks that its readers could finish. */
+  readonly editions: { readonly version: number; readonly edition?: number; readonly addresses: readonly string[] };
+  /** One reader's localStorage, and their downloaded progress file. */
+  readonly storage: {
+    readonly localStorage: Readonly<Record<string, string>> & { readonly progress: string };
+    readonly progressFile: string;
   };
 }
 
-export const RELEASES: readonly Release[] = readdirSync(FIXTURES, { withFileTypes: true })
-  .filter((entry) => entry.isDirectory())
-  .map(({ name }) => loadRelease(name));
+/** An entry with the first release that had it. */
+export type Entry<List extends keyof Entries> = Entries[List] & { readonly release: string };
+
+export const RECORD = new URL('fixtures/', import.meta.url);
+
+const read = (file: string, folder: URL): string => readFileSync(new URL(file, folder), 'utf8');
+
+export const readList = <List extends keyof Entries>(list: List, folder = RECORD): Entry<List>[] =>
+  JSON.parse(read(`${list}.json`, folder));
+
+/** The recorded commits, oldest first. */
+export const readReleases = (folder = RECORD): string[] => read('releases.txt', folder).match(/\S+/g) ?? [];
+
+/** Each path with its anchors, which start with `#`. */
+export type Routes = ReadonlyMap<string, readonly string[]>;
+
+export function readRoutes(folder = RECORD): Routes {
+  const lines = read('routes.txt', folder).match(/[^\r\n]+/g) ?? [];
+  return new Map(lines.map((line) => line.split(' ')).map(([path = '', ...anchors]) => [path, anchors]));
+}
+
+/** Every route, alone and with each of its anchors. */
+export const listAddresses = (routes: Routes): string[] =>
+  [...routes].flatMap(([path, anchors]) => [path, ...anchors.map((anchor) => path + anchor)]);
+
+/** The sample of storage from a release that has one. */
+export const storageOf = (name: string): Entry<'storage'> =>
+  readList('storage').find(({ release }) => release === name)!;
 
 /** The localStorage items whose keys start with a prefix, each named by the rest of its key. */
-export function storedUnder(prefix: string, { localStorage }: Release): [name: string, text: string][] {
+export function storedUnder(prefix: string, { localStorage }: Entries['storage']): [name: string, text: string][] {
   return Object.entries(localStorage)
     .filter(([key]) => key.startsWith(prefix))
     .map(([key, text]) => [key.slice(prefix.length), text]);

@@ -1,4 +1,4 @@
-/** Links from 58b64ad that b10281a read differently. The later reading wins, and the snapshot pins it. */
+/** Links from 58b64ad that b10281a read differently. The later reading wins, and the record's digest pins it. */
 
 /** The figure's sample jobs changed. */
 export const CHANGED_DATA: ReadonlySet<string> = new Set([

@@ -6,7 +6,7 @@ import { addMisses, getMisses } from '#progress/misses.ts';
 import { EMPTY_PROGRESS, markRead } from '#progress/progress.ts';
 import { getProgress, updateProgress } from '#progress/progress-store.ts';
 import { getRoute, setRoute } from '#progress/route.ts';
-import { RELEASES } from '#tests/released/releases.ts';
+import { readList } from '#tests/released/releases.ts';
 import { createStorage } from '#tests/helpers/storage.ts';
 import { formatFile, readFile } from './file-format.ts';
 import { MAX_FILE_BYTES } from './limit.ts';
@@ -152,9 +152,9 @@ test('says when storage has no room for the code', async () => {
   expect(await importProgress(file)).toContain('1 program could not be saved');
 });
 
-test('opens version 3 and every earlier release’s file', async () => {
+test('opens version 3 and the recorded files of earlier releases', async () => {
   expect(await importProgress(fileOf(fixture))).toBe('Loaded the file, including 2 programs.');
-  for (const { progressFile } of RELEASES)
+  for (const { progressFile } of readList('storage'))
     expect(await importProgress(new Blob([progressFile]))).toMatch(/^Loaded the file/);
 });
 
