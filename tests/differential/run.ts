@@ -1,6 +1,6 @@
 // oxlint-disable no-await-in-loop -- commands have an order
 import { ErrorReply, Redis, Status, type Reply } from '#engine/redis/index.ts';
-import { readAll } from '#engine/redis/read-all.ts';
+import { readAll } from '#engine/redis/testing/read-all.ts';
 import type { RealRedis } from '../helpers/real-redis.ts';
 import { exact, NIL_ARRAY } from './compare.ts';
 import type { Generator } from './generator.ts';

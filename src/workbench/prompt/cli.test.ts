@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { Redis, Status, type Reply } from '#engine/redis/index.ts';
-import { readAll } from '#engine/redis/read-all.ts';
+import { readAll } from '#engine/redis/testing/read-all.ts';
 import { findRedisCli, RealRedis } from '#tests/helpers/real-redis.ts';
 import { cliScript } from './cli.ts';
 

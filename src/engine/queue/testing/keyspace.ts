@@ -1,5 +1,5 @@
 import { ErrorReply, Status, type Reply } from '#engine/redis/index.ts';
-import { readAll } from '#engine/redis/read-all.ts';
+import { readAll } from '#engine/redis/testing/read-all.ts';
 
 /** Runs commands in order, on a simulator or on a server. */
 export type Pipeline = (commands: readonly (readonly string[])[]) => Promise<Reply[]>;
