@@ -302,7 +302,7 @@ test('the clock asks for Play after a long first drag has emptied the set', asyn
   const prompt = figure.locator('.card-prompt:visible');
   await figure.getByRole('slider', { name: 'now', exact: true }).press('End');
   await press('Wake worker')(figure);
-  await expect(prompt).toHaveText('Now press Play to start again, and let the worker time its own sleeps.');
+  await expect(prompt).toHaveText('Now press Play to start again, and watch the worker sleep.');
   await press('Play')(figure);
   await expect(figure.locator('.card-status')).toContainText('4 jobs exactly on time');
   await expect(prompt).toContainText('Challenge:');
