@@ -1,6 +1,7 @@
 /** A figure on another site's page: it works there, its frame is as high as it is, and no other page may be framed. */
 import { globSync, readFileSync } from 'node:fs';
 import type { FrameLocator, Page } from '@playwright/test';
+import { figureId } from '#course/figures/shared/catalogue/figure-id.ts';
 import { figureNames } from '#course/figures/testing/registration.ts';
 import { ANOTHER_SITE, articleWith } from './another-site.ts';
 import { expectNoAxeViolations } from './axe.ts';
@@ -126,7 +127,7 @@ test('an embed has the theme it is asked for, no faults that axe finds, and lead
 
 test('every figure has an embed, which search engines and the search pass over', () => {
   const embeds = globSync('**/index.html', { cwd: 'dist/embed' }).map((file) => file.replace(/\/?index\.html$/, ''));
-  for (const name of figureNames()) expect(embeds.some((embed) => embed.split('/')[0] === name)).toBe(true);
+  for (const id of figureNames().map(figureId)) expect(embeds.some((embed) => embed.split('/')[0] === id)).toBe(true);
   for (const embed of embeds.filter(Boolean)) {
     const html = readFileSync(`dist/embed/${embed}/index.html`, 'utf8');
     expect(html).toContain(`<figure data-figure="${embed.split('/')[0]}"`);

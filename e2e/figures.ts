@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
+import { figureId } from '#course/figures/shared/catalogue/figure-id.ts';
 import type { Gesture } from '#course/figures/testing/contract.ts';
 import { figureUses, type FigureUse } from '#course/figures/testing/registration.ts';
 import { urlOf } from '#site/build/course-files.ts';
@@ -8,6 +9,7 @@ import { findLayoutFaults } from './layout-faults.ts';
 /** A figure, the page it is on, and the gestures from its contract. */
 interface FigureCase {
   readonly id: string;
+  readonly folder: string;
   readonly page: string;
   readonly gestures: readonly Gesture[];
   /** The link text that reaches each goal, keyed by the goal's name. */
@@ -31,7 +33,7 @@ export const FIGURES: readonly FigureCase[] = await Promise.all(
       goals = {},
       crowded = [],
     } = (await import(`#course/figures/${figure}/contract.ts`)) as Pick<FigureCase, 'gestures'> & Partial<FigureCase>;
-    return { id: figure, page: urlOf(file), gestures, goals, crowded };
+    return { id: figureId(figure), folder: figure, page: urlOf(file), gestures, goals, crowded };
   }),
 );
 

@@ -90,7 +90,8 @@ test.describe('in a short window', () => {
   test.beforeEach(({ page }) => page.setViewportSize({ width: 1366, height: 650 }));
 
   const withOptions = FIGURES.filter(
-    ({ id }) => id === 'script' || /^ {2}Options\b/m.test(readFileSync(`src/course/figures/${id}/Figure.tsx`, 'utf8')),
+    ({ folder }) =>
+      folder === 'script' || /^ {2}Options\b/m.test(readFileSync(`src/course/figures/${folder}/Figure.tsx`, 'utf8')),
   );
   for (const [id, [{ page: path }]] of Map.groupBy(withOptions, (figure) => figure.id)) {
     test(`the Options of ${id} keep its drawing in view, and nothing in them overlaps`, async ({ page }) => {

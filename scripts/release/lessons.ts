@@ -46,7 +46,7 @@ async function recordFigure(
   // A simple card has no Share menu.
   if ((await figure.getAttribute('data-simple')) !== null) return;
   // A contract is written for one use of its figure. Other uses may open differently or have fewer controls.
-  const contract = FIGURES.find((each) => each.id === name && each.page === path && id === name);
+  const contract = FIGURES.find((each) => each.folder === name && each.page === path && each.id === id);
   const [first = pressMain, ...rest] = contract?.gestures ?? [];
   for (const gestures of [[first], rest]) {
     await perform(figure, gestures);

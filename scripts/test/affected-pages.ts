@@ -1,5 +1,6 @@
 /** Browser tests reach the source through the built site, so these rules map a changed file to what shows it. */
 import { existsSync, globSync, readFileSync } from 'node:fs';
+import { figureId } from '#course/figures/shared/catalogue/figure-id.ts';
 import { figureNames, figureUses } from '#course/figures/testing/registration.ts';
 import { contentFiles, urlOf } from '#site/build/course-files.ts';
 
@@ -78,9 +79,8 @@ function isMentioned({ pages = [], figure }: Reach, spec: string): boolean {
   if (pages.some((page) => new RegExp(`['\`}]${page.replace(/^\/(?=.)/, '/?')}['\`?#$]`).test(spec))) return true;
   if (!figure) return false;
   const title = /^ {2}title: '(.+)',$/m.exec(read(`src/course/figures/${figure}/Figure.tsx`))?.[1];
-  return (
-    new RegExp(`['"#/]${figure}['" /]|^ *${figure}:`, 'm').test(spec) || (title !== undefined && spec.includes(title))
-  );
+  const id = figureId(figure);
+  return new RegExp(`['"#/]${id}['" /]|^ *${id}:`, 'm').test(spec) || (title !== undefined && spec.includes(title));
 }
 
 /** Lists the specs in a folder that mention anything that a change reaches, without their extension. */
@@ -100,7 +100,7 @@ export function matchBrowserTests(files: readonly string[]): string | undefined 
   const reaches = files.map(findReach);
   if (!reaches.every((reach) => reach !== undefined)) return undefined;
   const pages = reaches.flatMap((reach) => reach.pages ?? []);
-  const figures = reaches.flatMap((reach) => reach.figure ?? []);
+  const figures = reaches.flatMap((reach) => reach.figure ?? []).map(figureId);
   const visitors = findVisitors('e2e', reaches).filter((spec) => !SWEEPS.has(spec));
   const patterns = [
     '@quick',

@@ -28,6 +28,10 @@ test.each(['src/course/figures/ladder/Figure.tsx', 'content/r4-03/index.mdx'])('
   expect(isSelected(file, 'lab-editor.spec.ts completes an option')).toBe(false);
 });
 
+test('selects a figure’s tests by its id, where that differs from its folder', () => {
+  expect(isSelected('src/course/figures/wait-first/Figure.tsx', 'figures.spec.ts zpopmin-head: resets')).toBe(true);
+});
+
 test.each(['crash-point', 'counter-toggle'])('selects a spec that finds %s by its title', (figure) => {
   expect(isSelected(`src/course/figures/${figure}/Figure.tsx`, 'teach.spec.ts fills a projector')).toBe(true);
 });

@@ -4,7 +4,8 @@ import { scriptScenario } from '#course/figures/script/scenario.ts';
 import { loadLineRuns } from '#course/figures/script/script-files.ts';
 import { sourceLines } from '#course/figures/script/source-lines.ts';
 import { loadWalkthrough, NOTE_NAMES, type WalkthroughName } from '#course/figures/script/walkthroughs/index.ts';
-import { figureUses } from '#course/figures/testing/registration.ts';
+import { figureId } from '#course/figures/shared/catalogue/figure-id.ts';
+import { figureNames, figureUses } from '#course/figures/testing/registration.ts';
 import { toText } from '#engine/redis/index.ts';
 import { chooseGoals, type AnyScenario } from '#engine/replay/index.ts';
 
@@ -23,13 +24,13 @@ const USES = figureUses();
 
 export function figuresOn(path: string): PlacedFigure[] {
   if (path.startsWith('/embed/')) {
-    const [, figure = '', walkthrough] = path.split('/').filter(Boolean);
-    return [{ figure, id: figure, walkthrough }];
+    const [, id = '', walkthrough] = path.split('/').filter(Boolean);
+    return [{ figure: figureNames().find((name) => figureId(name) === id) ?? id, id, walkthrough }];
   }
   const files = new Set([`content${path}index.mdx`, `content${path.slice(0, -1)}.mdx`]);
   const placed = USES.filter(({ file }) => files.has(file)).map(({ figure, props }) => ({
     figure,
-    id: figure,
+    id: figureId(figure),
     ...props,
   }));
   const note = NOTE_NAMES.find((name) => path === `/field-notes/${name}/`);
@@ -39,7 +40,7 @@ export function figuresOn(path: string): PlacedFigure[] {
 export async function loadScenario({ figure, walkthrough: name = 'moveToActive' }: PlacedFigure): Promise<AnyScenario> {
   if (figure !== 'script') {
     const exported: Record<string, AnyScenario> = await import(`../../src/course/figures/${figure}/scenario.ts`);
-    return Object.values(exported).find(({ id }) => id === figure)!;
+    return Object.values(exported).find(({ id }) => id === figureId(figure))!;
   }
   const walkthrough = await loadWalkthrough(name as WalkthroughName);
   const scripts = await loadScripts(...walkthrough.scripts);

@@ -96,7 +96,7 @@ describe('a figure that was forgotten', () => {
   test('is told of what it does not draw', () => {
     const markup = '<figure data-figure="rungs"><ol data-key="z"></ol><output data-wire=""></output></figure>';
     expect(notDrawn('tiers', markup)).toEqual([
-      'src/course/figures/tiers: its scenario calls itself otherwise: its id has to be the folder’s name, tiers.',
+      'src/course/figures/tiers: its scenario calls itself otherwise: its id has to be tiers.',
       'src/course/figures/tiers: it has no opening prompt: give it a prompt, or give its scenario a guess.',
       'src/course/figures/tiers: its start shows no member of a key: draw at least one with a KeyList, and name the key in the scenario’s watch.',
     ]);

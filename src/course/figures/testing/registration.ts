@@ -1,4 +1,5 @@
 import { existsSync, globSync, readFileSync, readdirSync } from 'node:fs';
+import { figureId } from '../shared/catalogue/figure-id.ts';
 
 const FIGURES = 'src/course/figures';
 
@@ -70,8 +71,8 @@ export function missingParts(name: string, root = '.'): string[] {
 export function notDrawn(name: string, markup: string): string[] {
   const wanted: readonly (readonly [part: RegExp, advice: string])[] = [
     [
-      new RegExp(`<figure data-figure="${name}"`),
-      `its scenario calls itself otherwise: its id has to be the folder’s name, ${name}`,
+      new RegExp(`<figure data-figure="${figureId(name)}"`),
+      `its scenario calls itself otherwise: its id has to be ${figureId(name)}`,
     ],
     [/card-prompt">/, 'it has no opening prompt: give it a prompt, or give its scenario a guess'],
     [

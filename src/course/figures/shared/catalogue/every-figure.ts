@@ -1,6 +1,7 @@
 import type { FigureComponent } from '#ui/figure/index.ts';
 import { loadScriptFigure } from '../../script/Figure.tsx';
 import { WALKTHROUGH_NAMES } from '../../script/walkthroughs/index.ts';
+import { figureId } from './figure-id.ts';
 
 /** One figure per folder, except that `script` has one per walkthrough. */
 const FOLDERS = import.meta.glob<{ readonly default: FigureComponent }>([
@@ -10,7 +11,7 @@ const FOLDERS = import.meta.glob<{ readonly default: FigureComponent }>([
 
 const FIGURES: ReadonlyMap<string, () => Promise<FigureComponent>> = new Map([
   ...Object.entries(FOLDERS).map(
-    ([path, load]) => [path.split('/').at(-2)!, async () => (await load()).default] as const,
+    ([path, load]) => [figureId(path.split('/').at(-2)!), async () => (await load()).default] as const,
   ),
   // The default walkthrough.
   ['script', async () => loadScriptFigure('moveToActive')],

@@ -2,10 +2,10 @@ import { MAIL } from '#engine/queue/index.ts';
 import { Button } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';
-import { zpopminHead } from './scenario.ts';
+import { waitFirst } from './scenario.ts';
 import { SimpleCard } from './simple-forms.tsx';
 
-export default defineFigure(zpopminHead, {
+export default defineFigure(waitFirst, {
   title: 'The wait list comes first',
   description:
     'The wait list and the sorted set each have their own route to the worker. A barrier holds back the sorted set, and opens only while the wait list is empty.',

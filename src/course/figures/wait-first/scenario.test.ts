@@ -1,9 +1,9 @@
 import { MAIL } from '#engine/queue/keys.ts';
 import { Replay } from '#engine/replay/index.ts';
 import { expect, test } from 'vitest';
-import { zpopminHead } from './scenario.ts';
+import { waitFirst } from './scenario.ts';
 
-const frameAfter = (link: string) => new Replay(zpopminHead, link).view().frame;
+const frameAfter = (link: string) => new Replay(waitFirst, link).view().frame;
 
 function after(link: string) {
   const { keys, sentence } = frameAfter(link);
@@ -45,7 +45,7 @@ test.each([
   [`${pops(5)}.add-0`, false],
   [`${pops(5)}.add-1`, true],
 ])('the starvation challenge asks for a reset only if obeying it would fail after %s', (link, isPossible) => {
-  const [{ isReached, needsReset }] = zpopminHead.goals;
+  const [{ isReached, needsReset }] = waitFirst.goals;
   expect(isReached(frameAfter(`${link}.add-0.add-0.add-0.pop.pop.pop`))).toBe(isPossible);
   expect(needsReset(frameAfter(link))).toBe(!isPossible);
 });
@@ -58,7 +58,7 @@ test.each([
   [`${pops(3)}.add-1.add-0.add-0.pop.pop`, true],
   ['1.add-0.pop.pop.again.pop', false],
 ])('counts only the jobs that left the wait list while priority 1 was waiting, after %s', (link, isReached) => {
-  const [goal] = zpopminHead.goals;
+  const [goal] = waitFirst.goals;
   expect(goal.text).toBe('Make three jobs run before priority 1.');
   expect(goal.isReached(frameAfter(link))).toBe(isReached);
 });

@@ -2,7 +2,7 @@ import { Trace, useLanded } from '#ui/drawing/cast/index.ts';
 import { Item, Label } from '#ui/drawing/index.ts';
 import type { LineGeometry } from '#ui/drawing/scenes/line/index.ts';
 import type { CSSProperties, ReactNode } from 'react';
-import './zpopmin-head.css';
+import './wait-first.css';
 
 interface BarrierProps extends Pick<LineGeometry, 'measures'> {
   readonly isClosed: boolean;

@@ -1,7 +1,4 @@
-/**
- * This figure shows that jobs in the wait list run before prioritized ones. The README's “ZPOPMIN head” is a different
- * figure, in `../zpopmin/`. Released links contain the id `zpopmin-head`, so it can't be renamed.
- */
+/** This figure shows that jobs in the wait list run before prioritized ones. */
 import { enqueue, MAIL, takeJob, unpackPrioritized } from '#engine/queue/index.ts';
 import { scoredMembers, type ScoredMember, type Send } from '#engine/redis/index.ts';
 import { whole, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
@@ -71,7 +68,7 @@ function pop({
 }
 
 /** A worker that takes job after job: the wait list, then the smallest score. */
-export const zpopminHead: Scenario<WaitFirstState, WaitFirstActions> = {
+export const waitFirst: Scenario<WaitFirstState, WaitFirstActions> = {
   id: 'zpopmin-head',
   watch: () => [MAIL.wait, MAIL.prioritized, MAIL.active, MAIL.pc],
   start,
