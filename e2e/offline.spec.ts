@@ -62,6 +62,10 @@ test('the whole site works offline after one visit', async ({ page, context, ser
   await expect(page.getByRole('heading', { name: 'Page not found' })).toBeVisible();
 });
 
+test('the build fails if the service worker would list a missing file', async () => {
+  await expect(makeOffline(test.info().outputPath(), [], ['editor.js'])).rejects.toThrow('not in the build: editor.js');
+});
+
 test('the offline copy waits until the reader stops interacting', async ({ page }) => {
   await page.clock.install({ time: 0 });
   await page.clock.pauseAt(60_000);

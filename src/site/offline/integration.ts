@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { globSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
@@ -38,13 +38,17 @@ const HASHED = /^_astro\//;
  * @param plugins for the service worker's Vite build
  * @param labFiles cached only for readers who have used the lab
  * @returns the number of precached files and their size in bytes
- * @throws {Error} if a file cannot be precached
+ * @throws {Error} if a file cannot be precached, or one of the lab's files is missing
  */
 export async function makeOffline(
   folder: string,
   plugins: Plugin[] = [],
   labFiles: readonly string[] = [],
 ): Promise<{ count: number; size: number }> {
+  // The other files are found by searching the folder, so only these can be missing.
+  const missing = labFiles.filter((file) => !existsSync(join(folder, file)));
+  if (missing.length > 0)
+    throw new Error(`The service worker lists files that are not in the build: ${missing.join(', ')}`);
   const pages = globSync('**/*.html', { cwd: folder }).map((page) => join(folder, page));
   for (const page of pages) markRevision(page);
   const { manifestEntries, count, size, warnings } = await getManifest({

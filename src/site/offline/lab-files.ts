@@ -7,7 +7,8 @@ export function collectLabFiles(files: Set<string>): Plugin {
   return {
     name: 'collect-lab-files',
     applyToEnvironment: ({ name }) => name === 'client',
-    generateBundle(_options, bundle) {
+    // In `generateBundle`, Vite has yet to delete the empty chunks that stylesheets leave behind.
+    writeBundle(_options, bundle) {
       const chunks = new Map(
         Object.values(bundle).flatMap((file) => (file.type === 'chunk' ? [[file.fileName, file] as const] : [])),
       );
