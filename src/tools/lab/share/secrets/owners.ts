@@ -61,9 +61,10 @@ export const findCompared = (literal: SyntaxNode, code: string): string | undefi
 function findOuterValue(node: SyntaxNode, code: string): SyntaxNode | null {
   const { parent } = node;
   if (!parent) return null;
-  const isDefault = node.name === 'ObjectExpression';
-  if (parent.name === 'ArgList') return isDefault || matchAt(WRAPPER, code, node.from) ? parent.parent : null;
-  // As in `PASSWORD: str({ default: '…' })`.
+  // An object is only reached from one of the properties below.
+  const isObject = node.name === 'ObjectExpression';
+  if (parent.name === 'ArgList') return isObject || matchAt(WRAPPER, code, node.from) ? parent.parent : null;
+  // As in `PASSWORD: str({ default: '…' })` and `secrets = { stripe: '…' }`.
   if (parent.name === 'Property') {
     const key = code.slice(parent.from, node.from);
     const isInGroup = key !== '' && SECRET_GROUP.test(matchAt(ASSIGNED_TO, code, parent.parent!.from)?.[1] ?? '');
