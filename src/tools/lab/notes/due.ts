@@ -1,6 +1,6 @@
 import { DAY, MINUTE } from '#lib/time.ts';
 import { code, quantity } from '#lib/words.ts';
-import { LESSONS, LIMITS, type JobRecord, type Run } from '#engine/runtime/index.ts';
+import { isScheduled, LESSONS, LIMITS, type JobRecord, type Run } from '#engine/runtime/index.ts';
 import { describeTimeAfterRun } from '#workbench/timeline/clock.ts';
 import type { Note } from './note.ts';
 import { hasStarted } from './queues.ts';
@@ -49,8 +49,6 @@ export function noteDueJobs(run: Run): Note[] {
     },
   ];
 }
-
-const isScheduled = ({ id }: JobRecord): boolean => id.startsWith('repeat:');
 
 /** A scheduler's jobs share the start of their ids, and a chain of ordinary jobs shares a name. */
 function seriesOf(job: JobRecord): string {
