@@ -11,7 +11,7 @@ import { findEnding } from './levels/ending.ts';
 import { isSolution, judgeText, LEVELS, type Level } from './levels/levels.ts';
 import type { Outcome } from './levels/outcome.ts';
 import { Onward } from './Onward.tsx';
-import { ScoreCard, titleVersion, type Status } from './ScoreCard.tsx';
+import { ScoreCard, versionTitle, type Status } from './ScoreCard.tsx';
 import { readSavedText, useFormulaText } from './use-formula-text.ts';
 import { useJudgement } from './use-judgement.ts';
 import { usePictures } from './use-pictures.ts';
@@ -94,7 +94,7 @@ export function LevelPanel({ level, linked, solved }: LevelPanelProps): ReactNod
         text={formula.text}
         onChange={({ text, needsVersion }) => {
           setTyped(text);
-          if (needsVersion) formula.replace(text, titleVersion(text));
+          if (needsVersion) formula.replace(text, versionTitle(text));
           else formula.edit(text);
         }}
         onUndo={formula.undo}

@@ -41,7 +41,7 @@ export interface FormulaEdit {
 }
 
 /** The title of the version that starts with this text. */
-export const titleVersion = (text: string): string => (text === '' ? 'After clear' : 'New formula');
+export const versionTitle = (text: string): string => (text === '' ? 'After clear' : 'New formula');
 
 const isAllSelected = ({ value, selectionStart, selectionEnd }: HTMLInputElement): boolean =>
   (value.slice(0, selectionStart!) + value.slice(selectionEnd!)).trim() === '';

@@ -1,8 +1,9 @@
 import type { Frame, Goal, TimeMachine } from '#engine/replay/index.ts';
 
 /**
- * Follows which goals a figure meets only because of the link that it opened. Stepping through the link's history, or
- * acting without undoing its result, earns nothing. The reader has to reach the goal, or click a phrase that does.
+ * Tracks the goals that a figure meets only because of the link that it opened. Stepping through the link's history
+ * earns nothing, and neither does an action that leaves the goal met.
+ * The reader has to reach the goal, or click a phrase that does.
  * @returns a function that tells whether the current view has inherited a goal
  */
 export function trackInheritedGoals<State>(

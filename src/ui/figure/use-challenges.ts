@@ -16,7 +16,7 @@ export interface Challenges {
   readonly showNext: () => void;
   /** Whether the current challenge has become impossible without a reset. */
   readonly needsReset: boolean;
-  /** Whether that is because a link has already done it. */
+  /** Whether the current challenge is met only because of the link that the figure opened. */
   readonly isInherited: boolean;
   /** Whether the reader has yet to move on from the challenge that this frame completed. */
   readonly showsTick: boolean;

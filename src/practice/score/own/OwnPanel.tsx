@@ -2,7 +2,7 @@ import { Button } from '#ui/controls/index.ts';
 import { useMemo, useRef, useState, type ReactNode } from 'react';
 import { parseLine, type Line } from '../formula/line.ts';
 import { OWN_TAB } from '../link.ts';
-import { ScoreCard, titleVersion, type FormulaEdit, type Status } from '../ScoreCard.tsx';
+import { ScoreCard, versionTitle, type FormulaEdit, type Status } from '../ScoreCard.tsx';
 import { TextActions } from '../TextActions.tsx';
 import { useFormulaText } from '../use-formula-text.ts';
 import { usePictures } from '../use-pictures.ts';
@@ -88,7 +88,7 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
     if (isUndo && typed === replaced.current?.text) return save(replaced.current);
     const isReplaced = isWhole && text.trim() !== '';
     if (isReplaced) replaced.current = salvaged;
-    const version = isReplaced || needsVersion ? titleVersion(typed) : undefined;
+    const version = isReplaced || needsVersion ? versionTitle(typed) : undefined;
     save({ text: typed, settings: isWhole ? NO_SETTINGS : settings }, version);
   }
 

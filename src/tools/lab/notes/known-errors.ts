@@ -10,7 +10,7 @@ function recognise(lines: readonly string[]): KnownMessage[] {
 const isOutage = (message: KnownMessage): boolean =>
   message.isGeneric === true || message === MESSAGES['redis-refused'];
 
-/** Gives the inspector's answer for each error that the program printed and the inspector knows. */
+/** Gives the inspector's answer for each error that the program printed, if it recognises the error. */
 export function noteKnownErrors({ spec: { faults }, result: { lines, errors } }: Run): Note[] {
   const printedTo = (wanted: string): string[] => lines.flatMap(({ stream, text }) => (stream === wanted ? text : []));
   const reported = recognise([...printedTo('stderr'), ...errors.map(({ message }) => message)]);
