@@ -3,6 +3,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 let stored: Map<string, string>;
 
 beforeEach(() => {
+  vi.useFakeTimers();
   stored = new Map();
   vi.stubGlobal('sessionStorage', {
     getItem: (key) => stored.get(key) ?? null,
@@ -10,13 +11,16 @@ beforeEach(() => {
     removeItem: (key) => stored.delete(key),
   });
 });
-afterEach(() => vi.unstubAllGlobals());
+afterEach(() => {
+  vi.unstubAllGlobals();
+  vi.useRealTimers();
+});
 
 /** Loads the page in a history entry, and returns what it restored. Set `text` to type something. */
-async function load(type, entry = { state: null }, href = '/page/') {
+async function load(type, entry = { state: null }, href = '/page/', timeOrigin = Date.now()) {
   vi.resetModules();
   const { keepOnLeave, keptText } = await import('./kept-text.ts');
-  vi.stubGlobal('performance', { now: Date.now, getEntriesByType: () => [{ type }] });
+  vi.stubGlobal('performance', { now: Date.now, timeOrigin, getEntriesByType: () => [{ type }] });
   vi.stubGlobal('history', Object.assign(entry, { replaceState: (state) => (entry.state = state) }));
   vi.stubGlobal('location', { href });
   vi.stubGlobal('window', new EventTarget());
@@ -29,6 +33,7 @@ async function load(type, entry = { state: null }, href = '/page/') {
 function leave(page, text = page.text) {
   page.text = text;
   window.dispatchEvent(new Event('pagehide'));
+  vi.advanceTimersByTime(1);
   return page.entry;
 }
 
@@ -57,6 +62,27 @@ test.each(['reload', 'back_forward'])('a later visit does not get an earlier vis
   expect(again.text).toBeUndefined();
   leave(again);
   expect((await load('back_forward', first)).text).toBe('777');
+});
+
+test('restores a text after a reload that dropped the history entry’s state', async () => {
+  const page = await load('navigate');
+  const reloadedAt = Date.now();
+  leave(page, '777');
+  const reloaded = await load('reload', { state: null }, '/page/', reloadedAt);
+  expect(reloaded.text).toBe('777');
+  expect((await load('back_forward', leave(reloaded))).text).toBe('777');
+});
+
+test('a later visit that is reloaded before its scripts run does not get an earlier visit’s text', async () => {
+  leave(await load('navigate'), '777');
+  expect((await load('reload', { state: null })).text).toBeUndefined();
+});
+
+test('a link from the page to itself starts a new visit', async () => {
+  const page = await load('navigate');
+  const clickedAt = Date.now();
+  leave(page, '777');
+  expect((await load('navigate', { state: null }, '/page/', clickedAt)).text).toBeUndefined();
 });
 
 test('forgets a text that the reader has removed', async () => {

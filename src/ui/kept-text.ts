@@ -10,11 +10,22 @@ const navigationType = (): string | undefined =>
 
 const isReturning = (): boolean => navigationType() === 'reload' || navigationType() === 'back_forward';
 
+const LAST_VISIT_KEY = 'last-visit';
+
 let visit: string | undefined;
+
+/**
+ * Returns the id of the visit that this page is a reload of, or ''. Chromium drops the history entry's state if the
+ * address changes during a reload, but that visit is also the only one that ended after the reload began.
+ */
+function reloadedVisit(): string {
+  const [id = '', leftAt] = read(LAST_VISIT_KEY).split(' ');
+  return navigationType() === 'reload' && Number(leftAt) >= performance.timeOrigin ? id : '';
+}
 
 /** Identifies this visit to the page. The history entry carries the id through a reload or Back. */
 function visitId(): string {
-  visit ??= (isReturning() && history.state?.visit) || String(Math.random());
+  visit ??= (isReturning() && history.state?.visit) || reloadedVisit() || String(Math.random());
   return visit!;
 }
 
@@ -59,6 +70,7 @@ function keepText(name: string, text: string | undefined): void {
   if (text !== undefined || isFromThisVisit(name)) forgetText(name);
   if (text === undefined) return;
   try {
+    sessionStorage.setItem(LAST_VISIT_KEY, `${visitId()} ${Date.now()}`);
     sessionStorage.setItem(`${name}-visit`, visitId());
     sessionStorage.setItem(name, `${location.href}\n${text}`);
   } catch {
