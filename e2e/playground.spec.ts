@@ -253,6 +253,33 @@ for (const presses of [
   });
 }
 
+test('a reload loses nothing when the address changes while it is under way', async ({ page }) => {
+  const parts = await open(page);
+  await type(parts, 'SET earlier 1');
+  await press(page, 'Clear');
+  await type(parts, 'SET first 1');
+  await expect(page).toHaveURL(/first/);
+  await parts.command.fill('SET second 2');
+  // The address follows a command after a delay, so a quick reload can start from the old one. This forces that order.
+  await page.route(`**${PLAYGROUND}`, async (route) => {
+    await page.keyboard.press('Enter');
+    await expect.poll(() => page.url()).toContain('second');
+    await route.continue();
+  });
+  await page.reload();
+  await expect(parts.transcript).toContainText(/SET first 1.*SET second 2/s);
+  await press(page, 'Restore session');
+  await expect(parts.transcript).toContainText('SET earlier 1');
+});
+
+test('a link survives a reload that comes before the simulator has loaded', async ({ page }) => {
+  const release = await holdBack(page, /\/worker-/);
+  const parts = await open(page, '3.SET+linked+1._end');
+  await page.reload();
+  await release();
+  await expect(parts.transcript).toContainText('SET linked 1');
+});
+
 test('Restore session goes through every session that a press or a link replaced', async ({ page }) => {
   const parts = await open(page);
   await type(parts, 'GET first');

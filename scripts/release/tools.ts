@@ -36,7 +36,7 @@ export async function recordPlayground(recorder: Recorder): Promise<void> {
     await recorder.button('Share').click();
     await recorder.addLink(await recorder.copyLink(), '.playground');
   }
-  // The page only uses sessionStorage for a session that is not in its URL, as after following an anchor.
+  // An anchor takes the session out of the URL, so only sessionStorage can bring it back.
   await expect(page).toHaveURL(recorder.links.at(-1)!.link);
   await page.goto('/playground/#_top');
   await recorder.addSession('playground', '.playground');

@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'react';
+import { useEffect, useEffectEvent, useRef } from 'react';
 import { encodeSession } from '#engine/replay/index.ts';
 import { keepOnLeave, keptText } from '#ui/kept-text.ts';
 import { EXAMPLE } from './example.ts';
@@ -37,27 +37,39 @@ export function useAddress(
   isChanged: boolean,
 ): void {
   const written = useRef('');
-  /** The saved session while it is being restored, so that leaving early does not lose it. */
-  const restoring = useRef<string>(undefined);
-  const writtenAt = useRef(-Infinity);
+  const writtenAt = useRef<number>(undefined);
+  /** Set until a link or a saved session has opened, so that leaving early does not save what it is about to replace. */
+  const opening = useRef<{ readonly kept: string | undefined }>(undefined);
+
+  const write = useEffectEvent((text: string): void => {
+    written.current = text;
+    writtenAt.current = performance.now();
+    window.history.replaceState(window.history.state, '', addressOf(text));
+  });
+
   useEffect(() => {
+    const markOpening = (kept?: string): void => {
+      const mark = { kept };
+      opening.current = mark;
+      void Promise.resolve(session.settled()).then(() => {
+        if (opening.current === mark) opening.current = undefined;
+      });
+    };
     const open = (openLink: (text: string) => unknown): void => {
       const text = linkInUrl();
       if (text === written.current || text === '') return;
       written.current = text;
       openLink(text);
+      markOpening();
     };
     replaced.load(keptText(REPLACED_KEY) ?? '');
-    // sessionStorage holds a session that the URL doesn't: it is too long, has lines left out, or gave way to an anchor.
+    // The URL may lack the session: it is too long, has lines left out, gave way to an anchor or was written too late.
     const kept = keptText(STORAGE_KEY);
     const log = kept === undefined ? undefined : decodeSession(kept, Infinity).log;
     if (log) {
-      written.current = linkOf(log) ?? '';
-      window.history.replaceState(window.history.state, '', addressOf(written.current));
-      restoring.current = kept;
-      void session.begin(log)?.then(() => {
-        restoring.current = undefined;
-      });
+      write(linkOf(log) ?? '');
+      void session.begin(log);
+      markOpening(kept);
     }
     // The page has only shown the example so far, so there is nothing to keep.
     open(session.open);
@@ -68,9 +80,11 @@ export function useAddress(
 
   useEffect(() => {
     return keepOnLeave(STORAGE_KEY, () => {
+      if (opening.current) return opening.current.kept;
       const current = session.link();
-      const isInUrl = current === encodeSession(decodeSession(linkInUrl()).log ?? EXAMPLE);
-      return restoring.current ?? (isInUrl ? undefined : current);
+      // A reload loads the URL that it started from, so one that this page wrote may have come too late.
+      if (writtenAt.current !== undefined) return current;
+      return current === encodeSession(decodeSession(linkInUrl()).log ?? EXAMPLE) ? undefined : current;
     });
   }, [session]);
 
@@ -78,14 +92,8 @@ export function useAddress(
 
   useEffect(() => {
     if (!isChanged) return;
-    const timer = setTimeout(
-      () => {
-        written.current = link ?? '';
-        writtenAt.current = performance.now();
-        window.history.replaceState(window.history.state, '', addressOf(written.current));
-      },
-      writtenAt.current + URL_THROTTLE_MS - performance.now(),
-    );
+    const delay = (writtenAt.current ?? -Infinity) + URL_THROTTLE_MS - performance.now();
+    const timer = setTimeout(() => write(link ?? ''), delay);
     return () => clearTimeout(timer);
   }, [link, isChanged]);
 }
