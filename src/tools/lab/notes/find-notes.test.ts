@@ -569,6 +569,23 @@ describe('an error that the inspector knows', () => {
     for (const { lesson } of notes) expect(lesson.path).toContain('/r4-04/exponential-backoff/');
   });
 
+  test('explains the stalls that a worker’s retention option causes', async () => {
+    const source = `new Worker('mail', async () => {}, { connection, removeOnComplete: true, removeOnFail: { count: 9 } });
+      await queue.add('a', {});`;
+    const notes = await notesOn(source, { duration: 10 * MINUTE });
+    expect(notes.find(({ kind }) => kind === 'failure').lesson.path).toBe('/field-notes/keep-jobs/');
+  });
+
+  test('is not blamed for a stall that has another cause', async () => {
+    const source = `new Worker('mail', () => new Promise(() => {}), { connection, skipLockRenewal: true, concurrency: 5 });
+      await queue.add('a', {});
+      try { new Worker('other', async () => {}); } catch (error) { console.error(error); }`;
+    expect(await notesOn(source, { duration: 10 * MINUTE })).toMatchObject([
+      { level: 'warning', text: saying('wasn’t given a connection') },
+      { quote: saying('stalled'), lesson: { path: saying('/production/stalled-jobs/') } },
+    ]);
+  });
+
   test('is explained if it was uncaught', async () => {
     expect(await notesOn(`new Worker('mail', async () => {});`)).toMatchObject([
       { level: 'warning', text: saying('wasn’t given a connection') },

@@ -10,7 +10,7 @@ import { noteErrors } from './errors.ts';
 import { noteFailures } from './failures.ts';
 import { findOnlyLine } from './find-line.ts';
 import { noteRemovals, noteUntriedFailures, noteUnusedBackoff } from './job-options.ts';
-import { noteKnownErrors } from './known-errors.ts';
+import { noteKnownErrors, redirectStalls } from './known-errors.ts';
 import { noteAddsNotRun } from './not-run.ts';
 import type { Note } from './note.ts';
 import { noteQueues } from './queues.ts';
@@ -53,14 +53,6 @@ function noteRun(run: Run): Note[] {
     // Code that is nested thousands of levels deep overflows the stack, but most notes only need the record.
     return findWith([]);
   }
-}
-
-/** A worker's error leaves its job active until it stalls, so advice about stalls would only lead away from the error. */
-function redirectStalls(notes: readonly Note[]): readonly Note[] {
-  const cause = notes.find(({ level, kind }) => level === 'warning' && kind === 'known-error');
-  return notes.map((note) =>
-    cause && note.lesson === LESSONS.stalledTooOften ? { ...note, lesson: cause.lesson } : note,
-  );
 }
 
 function shorten(notes: readonly Note[]): readonly Note[] {
