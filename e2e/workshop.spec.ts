@@ -139,9 +139,26 @@ test('someone else’s link completes no task, and says how to try it', async ({
   const figure = await openFigure(page, 'workshop', `/r4-06/?workshop=${SOLUTIONS.reminder}`);
   await expect(figure).toContainText('This queue came from a link in which the task is already done.');
   await expect(figure.locator('[data-reached]')).toHaveCount(0);
-  await figure.getByRole('button', { name: 'Restart task' }).click();
+  await press('Restart task', 'Back')(figure);
+  await expect(figure).toContainText('This queue came from a link in which the task is already done.');
+  await expect(figure.locator('[data-reached]')).toHaveCount(0);
+  await press('Restart task')(figure);
   await add('remind-ann', 'in 24 h', 'none')(figure);
   await expect(figure.locator('[data-reached]')).toHaveCount(1);
+});
+
+test('Back returns to the typed commands that Reset and “Restart task” replaced', async ({ page }) => {
+  const figure = await openFigure(page, 'workshop', '/r4-06/');
+  await add('remind-ann', 'in 24 h', 'none')(figure);
+  await press('Next task', 'Redis')(figure);
+  await figure.getByLabel('redis-cli').fill('SET mine 1');
+  await press('Run')(figure);
+  for (const presses of [['Reset'], ['Restart task', 'Restart task'], ['Reset', 'Restart task']]) {
+    await press(...presses)(figure);
+    await expect(figure).not.toContainText('SET mine 1');
+    await press('Back')(figure);
+    await expect(figure).toContainText('SET mine 1');
+  }
 });
 
 test('Back does not restore the queue once the reader has cleared their progress', async ({ page }) => {

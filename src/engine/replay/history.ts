@@ -5,8 +5,8 @@ export interface History {
   readonly log: readonly Action[];
   /** How many actions of the log are applied. */
   readonly position: number;
-  /** Set by a phrase, and cleared by the reader's next step. `undo` restores the history that the phrase replaced. */
-  readonly phrase?: { readonly undo: (() => History) | undefined };
+  /** Set by a phrase or a restart, and cleared by the reader's next step. `undo` restores the history that it replaced. */
+  readonly replacement?: { readonly undo: (() => History) | undefined };
 }
 
 /** A history with the whole log applied. */

@@ -1,4 +1,4 @@
-/** What Back does after a phrase in the prose has replaced a figure's history. */
+/** What Back does after a phrase in the prose or a restart has replaced a figure's history. */
 import { describe, expect, test } from 'vitest';
 import { whole } from './domain.ts';
 import { Replay } from './replay.ts';
@@ -37,9 +37,9 @@ describe('when a phrase has replaced the reader’s steps', () => {
   test.each([[['1.x']], [['1.x.y', '1.z', '1.x']], [['']]])('Back returns to them after %j', (phrases) => {
     const replay = afterSteps();
     for (const phrase of phrases) replay.show(phrase);
-    expect(replay.view().canUndoPhrase).toBe(true);
+    expect(replay.view().canUndoReplacement).toBe(true);
     replay.back();
-    expect(replay.view()).toMatchObject({ position: 2, length: 2, isWatched: false, canUndoPhrase: false });
+    expect(replay.view()).toMatchObject({ position: 2, length: 2, isWatched: false, canUndoReplacement: false });
     expect([wordOf(replay), replay.view().announcement.text]).toEqual(['ab', expect.stringContaining('Wrote b.')]);
     replay.back();
     expect(wordOf(replay)).toBe('a');
@@ -101,6 +101,17 @@ describe('when a phrase has replaced the reader’s steps', () => {
     expect(wordOf(replay)).toBe('ab');
   });
 });
+
+test.each([[['']], [['1.x']], [['1.x', '', '1.x']]])(
+  'Back returns to the steps that restarts at %j replaced',
+  (links) => {
+    const replay = afterSteps();
+    for (const link of links) replay.restart(link);
+    expect(wordOf(replay)).toBe(links.at(-1).slice(2));
+    replay.back();
+    expect(wordOf(replay)).toBe('ab');
+  },
+);
 
 describe('Back undoes one step', () => {
   test('if the reader had taken none before the phrases', () => {

@@ -22,8 +22,8 @@ interface Status extends Position {
   readonly isBusy: boolean;
   /** Whether the reader asked to see the last step happen, rather than arriving at it through history or a link. */
   readonly isWatched: boolean;
-  /** Whether Back returns to the steps that a phrase replaced. */
-  readonly canUndoPhrase: boolean;
+  /** Whether Back returns to the steps that a phrase or a restart replaced. */
+  readonly canUndoReplacement: boolean;
   /** Set if the last change opened a link or a phrase. */
   readonly origin: 'link' | 'phrase' | undefined;
 }
@@ -71,7 +71,7 @@ export class TimeMachine<Shown extends object> {
       problem: '',
       isBusy: false,
       isWatched: false,
-      canUndoPhrase: false,
+      canUndoReplacement: false,
       origin: undefined,
     });
   }
@@ -103,7 +103,9 @@ export class TimeMachine<Shown extends object> {
   readonly goTo = (step: number): Pending => this.#navigate(() => this.#stepping.goTo(this.#history, step));
 
   readonly back = (): Pending =>
-    this.#navigate(() => this.#history.phrase?.undo?.() ?? this.#stepping.back(this.#history, this.view().position));
+    this.#navigate(
+      () => this.#history.replacement?.undo?.() ?? this.#stepping.back(this.#history, this.view().position),
+    );
 
   readonly forward = (): Pending => this.#navigate(() => this.#stepping.forward(this.#history, this.view().position));
 
@@ -140,27 +142,15 @@ export class TimeMachine<Shown extends object> {
    * Opens a phrase's link text. Until the next step, Back returns to any steps that this replaces.
    * @param isWatched whether to play and announce its last step, as if the reader had just taken it
    */
-  readonly show = (link: string, isWatched = true): Pending => {
-    const restoreOpening = this.#source.saveOpening?.();
-    const { log, problem } = this.#source.decode(link);
-    if (problem !== undefined) return this.open(link);
-    return this.#apply(() => {
-      const replaced = this.#markPause();
-      function undo(): History {
-        restoreOpening?.();
-        return replaced;
-      }
-      const phrase = replaced.phrase ?? { undo: replaced.log.length > 0 ? undo : undefined };
-      return {
-        history: { ...historyOf(log), phrase },
-        added: log.length,
-        isReplacement: true,
-        isWatched,
-        origin: 'phrase',
-        announce: (view) => (isWatched ? this.#source.describe(view, 1) : undefined),
-      };
+  readonly show = (link: string, isWatched = true): Pending =>
+    this.#openWithUndo(link, {
+      isWatched,
+      origin: 'phrase',
+      announce: (view) => (isWatched ? this.#source.describe(view, 1) : undefined),
     });
-  };
+
+  /** Starts again from link text, or from the start. Until the next step, Back returns to any steps that this replaces. */
+  readonly restart = (link = ''): Pending => this.#openWithUndo(link, { announce: this.#describePosition });
 
   /** Resolves once every change requested so far has been applied. */
   readonly settled = (): Pending => this.#queue.pending;
@@ -182,14 +172,27 @@ export class TimeMachine<Shown extends object> {
     return this.#apply(() => ({ history: historyOf(log), added: log.length, isReplacement: true, ...extra }));
   }
 
-  #navigate(target: () => History): Pending {
-    return this.#apply(() => ({
-      history: target(),
-      added: 0,
-      announce: (view) =>
-        this.#history.position === 0 ? AT_START : describeStep(view, this.#source.describe(view, 1)),
-    }));
+  #openWithUndo(link: string, extra: Pick<Change<Shown>, 'announce' | 'isWatched' | 'origin'>): Pending {
+    const restoreOpening = this.#source.saveOpening?.();
+    const { log, problem } = this.#source.decode(link);
+    if (problem !== undefined) return this.open(link);
+    return this.#apply(() => {
+      const replaced = this.#markPause();
+      function undo(): History {
+        restoreOpening?.();
+        return replaced;
+      }
+      const replacement = replaced.replacement ?? { undo: replaced.log.length > 0 ? undo : undefined };
+      return { history: { ...historyOf(log), replacement }, added: log.length, isReplacement: true, ...extra };
+    });
   }
+
+  #navigate(target: () => History): Pending {
+    return this.#apply(() => ({ history: target(), added: 0, announce: this.#describePosition }));
+  }
+
+  readonly #describePosition = (view: View<Shown>): string =>
+    this.#history.position === 0 ? AT_START : describeStep(view, this.#source.describe(view, 1));
 
   #apply(createChange: () => Change<Shown>): Pending {
     return this.#queue.enqueue(() => {
@@ -207,8 +210,15 @@ export class TimeMachine<Shown extends object> {
     let view = this.view();
     if (!stopped || isReplacement || stopped.at > firstNew) {
       this.#history = stopped ? seek(history, stopped.at) : history;
-      const canUndoPhrase = history.phrase?.undo !== undefined;
-      view = { ...view, ...shown, ...this.#stepping.position(this.#history, shown), isWatched, canUndoPhrase, origin };
+      const canUndoReplacement = history.replacement?.undo !== undefined;
+      view = {
+        ...view,
+        ...shown,
+        ...this.#stepping.position(this.#history, shown),
+        isWatched,
+        canUndoReplacement,
+        origin,
+      };
     }
     this.#store.set({
       ...view,

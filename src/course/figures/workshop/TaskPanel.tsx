@@ -34,7 +34,14 @@ function headingOf(task: (typeof GOALS)[number]): string {
 }
 
 /** The current task with its hints, what the last one showed, or the ending of a round. */
-export function TaskPanel({ frame, challenges, open, privateLink, onShow }: TasksProps<WorkshopState>): ReactNode {
+export function TaskPanel({
+  frame,
+  challenges,
+  open,
+  restart,
+  privateLink,
+  onShow,
+}: TasksProps<WorkshopState>): ReactNode {
   const { all, current, needsReset, isInherited, justCompleted, isLanding } = challenges;
   const isReady = useSavedSession({ open, privateLink }, startingState(current));
   const [hasStartedBonus, setStartedBonus] = useState(false);
@@ -68,9 +75,9 @@ export function TaskPanel({ frame, challenges, open, privateLink, onShow }: Task
     if (isFinished) updateProgress((progress) => markRead(progress, withoutBase(location.pathname)));
   }, [isFinished]);
 
-  function restart(): void {
+  function restartTask(): void {
     if (isBetweenRounds) setStartedBonus(true);
-    open(startingState(current));
+    restart(startingState(current));
   }
 
   return (
@@ -132,7 +139,7 @@ export function TaskPanel({ frame, challenges, open, privateLink, onShow }: Task
               {takeaway ? 'Next task' : HINT_BUTTON[hintIndex + 1]}
             </Button>
           )}
-          <Button onClick={restart}>
+          <Button onClick={restartTask}>
             {task ? 'Restart task' : isBetweenRounds ? 'Start the bonus round' : 'Clear the queue'}
           </Button>
         </div>
