@@ -72,6 +72,7 @@ for (const { release: name, path, key, text, part, steps, keys } of readList('se
     await page.reload();
     const restored = page.locator(part);
     await wake(restored);
+    if (key.endsWith('-replaced')) await page.getByRole('button', { name: /^Restore/ }).click();
     if (part.startsWith('figure')) await expect.poll(() => positionOf(restored)).toBe(steps);
     else await expect(restored).toContainText(keys[0]?.split(/[:,] |=/)[1] ?? firstJobOfSnapshot(text));
   });
@@ -181,7 +182,7 @@ const formulaOf = (page: Page): Locator => page.getByRole('textbox', { name: 'sc
 
 /** A saved queue snapshot has no recorded keys, because the inspector draws it as a queue. */
 function firstJobOfSnapshot(text: string): string {
-  return /"jobs":\[\{[^}]*"id":"([^"]+)"/.exec(text)![1]!;
+  return /"jobs":\[\{[^}]*"id":"([^"]+)"/.exec(text.replaceAll('\\"', '"'))![1]!;
 }
 
 async function openWithStorage(page: Page, path: string, sample: Entries['storage']): Promise<void> {

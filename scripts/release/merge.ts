@@ -44,7 +44,7 @@ const whole = (entry: object): string[] => [JSON.stringify(entry)];
 /** An entry is new if it has a trait that the rest of its list lacks. */
 const TRAITS: { readonly [List in keyof Entries]: (entry: Entries[List]) => string[] } = {
   links: (entry) => [describeLink(entry)],
-  sessions: (entry) => whole(entry.key === 'inspected' ? { ...entry, text: describePaste(entry.text) } : entry),
+  sessions: (entry) => whole(entry.key.startsWith('inspected') ? { ...entry, text: describePaste(entry.text) } : entry),
   lab: whole,
   score: whole,
   sizing: whole,

@@ -34,9 +34,13 @@ export class Recorder {
     if (!this.links.some((earlier) => earlier.link === link)) this.links.push({ link, ...(await this.#read(part)) });
   }
 
-  /** Reloads the page, and records what it had saved under `key` in sessionStorage. */
-  async addSession(key: string, part: string): Promise<void> {
+  /**
+   * Reloads the page, and records what it had saved under `key` in sessionStorage.
+   * @param replace replaces what is showing first, for a key that keeps what was replaced
+   */
+  async addSession(key: string, part: string, replace?: () => Promise<void>): Promise<void> {
     const shown = await this.#read(part);
+    await replace?.();
     await this.page.reload();
     const stored = await this.page.evaluate((name) => sessionStorage.getItem(name), key);
     if (!stored) throw new Error(`${this.page.url()} saved nothing under "${key}".`);

@@ -23,23 +23,31 @@ async function append(editor: Locator, text: string): Promise<void> {
   await editor.page().keyboard.insertText(text);
 }
 
+async function clear(recorder: Recorder, undoLabel: string): Promise<void> {
+  await recorder.button('Clear').click();
+  await expect(recorder.button(undoLabel)).toBeEnabled();
+}
+
 export async function recordPlayground(recorder: Recorder): Promise<void> {
   const { page } = recorder;
   await page.goto('/playground/');
   await wake(page.locator('.playground'));
   const lines = page.locator('.transcript-line');
   for (const command of COMMANDS) {
-    const count = await lines.count();
+    const before = await lines.count();
     await page.getByRole('textbox', { name: 'Command' }).fill(command);
     await page.keyboard.press('Enter');
-    await expect(lines).toHaveCount(count + 1);
+    await expect(lines).toHaveCount(before + 1);
     await recorder.button('Share').click();
     await recorder.addLink(await recorder.copyLink(), '.playground');
   }
   // An anchor takes the session out of the URL, so only sessionStorage can bring it back.
   await expect(page).toHaveURL(recorder.links.at(-1)!.link);
   await page.goto('/playground/#_top');
+  const count = await lines.count();
   await recorder.addSession('playground', '.playground');
+  await expect(lines).toHaveCount(count);
+  await recorder.addSession('playground-replaced', '.playground', () => clear(recorder, 'Restore session'));
 }
 
 export async function recordInspector(recorder: Recorder): Promise<void> {
@@ -56,6 +64,8 @@ export async function recordInspector(recorder: Recorder): Promise<void> {
     await recorder.addLink(await recorder.copyLink(), '.inspector');
   }
   await recorder.addSession('inspected', '.inspector');
+  await expect(page.locator('.inspector-result')).toContainText('digest', RUN);
+  await recorder.addSession('inspected-replaced', '.inspector', () => clear(recorder, 'Restore text'));
 }
 
 /** Leaves a draft of an exercise, and passes the first step of Build a queue. */

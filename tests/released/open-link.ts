@@ -10,6 +10,8 @@ import { redirectFor } from '#progress/redirect.ts';
 import { contentOf, type Content } from '#engine/redis/index.ts';
 import { Frames } from '#engine/replay/frames.ts';
 import { decodeLog, Replay } from '#engine/replay/index.ts';
+import { readInputs } from '#tools/inspector/use-saved-input.ts';
+import { ReplacedSessions } from '#tools/playground/replaced-sessions.ts';
 import { figuresOn, loadScenario } from './figures.ts';
 
 export interface Opened {
@@ -23,7 +25,7 @@ export interface Opened {
 /** @throws if the link leads to no figure or tool */
 export async function openLink(link: string): Promise<Opened> {
   const { pathname, searchParams, hash } = new URL(redirectFor(link) ?? link, 'http://localhost');
-  if (pathname === '/playground/') return openPlayground(hash.slice(1));
+  if (pathname === '/playground/') return openPlayground((session) => session.open(hash.slice(1)));
   if (pathname !== '/inspect/') return openFigure(pathname, searchParams);
   const linked = await fromFragment(hash.slice(1));
   if (!linked) throw new Error(`The inspector refuses ${link}`);
@@ -32,7 +34,17 @@ export async function openLink(link: string): Promise<Opened> {
 
 /** Opens what a page saved in sessionStorage. */
 export async function openSession(path: string, key: string, text: string): Promise<Opened> {
-  if (key === 'playground') return openPlayground(text);
+  if (key === 'playground') return openPlayground((session) => session.open(text));
+  if (key === 'playground-replaced')
+    return openPlayground((session) => {
+      const replaced = new ReplacedSessions(session);
+      replaced.load(text);
+      replaced.restore();
+    });
+  if (key === 'inspected-replaced') {
+    const [input] = readInputs(text);
+    return openPaste(input!.text, input!.pastedAt);
+  }
   if (key === 'inspected') return openPaste(text.slice(text.indexOf(' ') + 1), Number.parseInt(text));
   return openLink(`${path}?${key}=${text}`);
 }
@@ -58,11 +70,11 @@ async function openFigure(path: string, query: URLSearchParams): Promise<Opened>
   };
 }
 
-async function openPlayground(text: string): Promise<Opened> {
+async function openPlayground(open: (session: CliSession) => unknown): Promise<Opened> {
   const simulation = new Simulation();
   simulation.useScripting(Scripting);
   const session = new CliSession((log) => simulation.replay(log), { log: [], shown: simulation.replay([]).shown });
-  await session.open(text);
+  await open(session);
   const { problem, lines, keys } = session.view();
   return {
     problem,

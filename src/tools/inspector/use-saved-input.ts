@@ -40,7 +40,8 @@ export function useSavedReplaced(inputs: readonly PageInput[], restore: (inputs:
   }, [restore]);
 }
 
-function readInputs(saved = '[]'): PageInput[] {
+/** Reads the saved texts that presses replaced. Returns none if they are damaged. */
+export function readInputs(saved = '[]'): PageInput[] {
   try {
     return (JSON.parse(saved) as string[]).flatMap((one) => readInput(one) ?? []);
   } catch {
