@@ -1,5 +1,6 @@
 import { expectNoAxeViolations } from './axe.ts';
 import { expect, test } from './fixtures.ts';
+import { UNCOUNTED_LOOP } from './lab-programs.ts';
 
 test('an exercise loads on demand, judges a fix, keeps the draft and counts towards progress', async ({ page }) => {
   test.slow();
@@ -30,7 +31,8 @@ test('an exercise loads on demand, judges a fix, keeps the draft and counts towa
   await card.getByText('Solution', { exact: true }).click();
   await expectNoAxeViolations(page);
 
-  await type('while (true);');
+  // An ordinary endless loop could reach its limit before Stop is pressed.
+  await type(UNCOUNTED_LOOP);
   await expect(result).toContainText('Your code has changed since this check.');
   await expect(result).not.toContainText('Not fixed yet');
   await press('Check');
