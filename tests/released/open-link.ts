@@ -10,7 +10,7 @@ import { redirectFor } from '#progress/redirect.ts';
 import { contentOf, type Content } from '#engine/redis/index.ts';
 import { Frames } from '#engine/replay/frames.ts';
 import { decodeLog, Replay } from '#engine/replay/index.ts';
-import { readInputs } from '#tools/inspector/use-saved-input.ts';
+import { readInput, readInputs } from '#tools/inspector/use-saved-input.ts';
 import { ReplacedSessions } from '#tools/playground/replaced-sessions.ts';
 import { figuresOn, loadScenario } from './figures.ts';
 
@@ -41,11 +41,11 @@ export async function openSession(path: string, key: string, text: string): Prom
       replaced.load(text);
       replaced.restore();
     });
-  if (key === 'inspected-replaced') {
-    const [input] = readInputs(text);
-    return openPaste(input!.text, input!.pastedAt);
+  if (key.startsWith('inspected')) {
+    const input = key === 'inspected' ? readInput(text) : readInputs(text)[0];
+    if (!input) throw new Error(`The inspector cannot read what it saved as ${key}`);
+    return openPaste(input.text, input.pastedAt);
   }
-  if (key === 'inspected') return openPaste(text.slice(text.indexOf(' ') + 1), Number.parseInt(text));
   return openLink(`${path}?${key}=${text}`);
 }
 

@@ -11,7 +11,8 @@ const MAX_REPLACED_LENGTH = 1_000_000;
 
 const writeInput = ({ pastedAt, text }: PageInput): string => `${pastedAt} ${text}`;
 
-function readInput(saved = ''): PageInput | undefined {
+/** Reads a saved text. Returns undefined if it is damaged. */
+export function readInput(saved = ''): PageInput | undefined {
   const [, pastedAt, text] = /^(\d+) ([^]*)$/.exec(saved) ?? [];
   return text === undefined ? undefined : { text, pastedAt: Number(pastedAt), source: 'restored' };
 }
