@@ -253,14 +253,14 @@ for (const presses of [
   });
 }
 
-test('a reload loses nothing when the address changes while it is under way', async ({ page }) => {
+test('loses nothing if the address changes during a reload', async ({ page }) => {
   const parts = await open(page);
   await type(parts, 'SET earlier 1');
   await press(page, 'Clear');
   await type(parts, 'SET first 1');
   await expect(page).toHaveURL(/first/);
   await parts.command.fill('SET second 2');
-  // The address follows a command after a delay, so a quick reload can start from the old one. This forces that order.
+  // The address is updated shortly after a command, so a quick reload can start before that. This forces the race.
   await page.route(`**${PLAYGROUND}`, async (route) => {
     await page.keyboard.press('Enter');
     await expect.poll(() => page.url()).toContain('second');

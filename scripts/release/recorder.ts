@@ -36,7 +36,7 @@ export class Recorder {
 
   /**
    * Reloads the page, and records what it had saved under `key` in sessionStorage.
-   * @param replace replaces what is showing first, for a key that keeps what was replaced
+   * @param replace runs before the reload, to move the current session into an undo key such as `playground-replaced`
    */
   async addSession(key: string, part: string, replace?: () => Promise<void>): Promise<void> {
     const shown = await this.#read(part);

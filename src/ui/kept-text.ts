@@ -15,8 +15,8 @@ const LAST_VISIT_KEY = 'last-visit';
 let visit: string | undefined;
 
 /**
- * Returns the id of the visit that this page is a reload of, or ''. Chromium drops the history entry's state if the
- * address changes during a reload, but that visit is also the only one that ended after the reload began.
+ * Returns the id of the visit that was reloaded, or ''. Chromium drops the history entry's state if the address changes
+ * during a reload, so this goes by time instead: only the reloaded visit can have saved after the reload began.
  */
 function reloadedVisit(): string {
   const [id = '', leftAt] = read(LAST_VISIT_KEY).split(' ');

@@ -103,7 +103,7 @@ describe('when a phrase has replaced the reader’s steps', () => {
 });
 
 test.each([[['']], [['1.x']], [['1.x', '', '1.x']]])(
-  'Back returns to the steps that restarts at %j replaced',
+  'Back restores the reader’s steps after restarting from %j',
   (links) => {
     const replay = afterSteps();
     for (const link of links) replay.restart(link);

@@ -38,7 +38,7 @@ export function useAddress(
 ): void {
   const written = useRef('');
   const writtenAt = useRef<number>(undefined);
-  /** Set until a link or a saved session has opened, so that leaving early does not save what it is about to replace. */
+  /** While a link or a saved session is loading, what to save instead of the old session that is still on screen. */
   const opening = useRef<{ readonly kept: string | undefined }>(undefined);
 
   const write = useEffectEvent((text: string): void => {
@@ -63,7 +63,7 @@ export function useAddress(
       markOpening();
     };
     replaced.load(keptText(REPLACED_KEY) ?? '');
-    // The URL may lack the session: it is too long, has lines left out, gave way to an anchor or was written too late.
+    // The URL lacks a session that is too long, has private lines, was replaced by an anchor or changed during a reload.
     const kept = keptText(STORAGE_KEY);
     const log = kept === undefined ? undefined : decodeSession(kept, Infinity).log;
     if (log) {
@@ -82,7 +82,7 @@ export function useAddress(
     return keepOnLeave(STORAGE_KEY, () => {
       if (opening.current) return opening.current.kept;
       const current = session.link();
-      // A reload loads the URL that it started from, so one that this page wrote may have come too late.
+      // A reload ignores any URL that was written after it began, so the URL can't be trusted once we have written it.
       if (writtenAt.current !== undefined) return current;
       return current === encodeSession(decodeSession(linkInUrl()).log ?? EXAMPLE) ? undefined : current;
     });
