@@ -88,7 +88,8 @@ export class Replay<State, Actions extends ActionArgs<Actions>> extends TimeMach
 
   /** Runs an action and announces the result. */
   readonly act = <Name extends keyof Actions & string>(name: Name, ...args: Actions[Name]): void => {
-    this.do([{ name, args }]);
+    const action = { name, args };
+    this.do([this.#scenario.admit?.(action) ?? action]);
   };
 
   /** Link text for a playground session with the current keys. */

@@ -110,6 +110,8 @@ export interface Scenario<State, Actions extends ActionArgs<Actions>> {
    * @param time where the playhead had got to, which may be between two moments. A link can make it too large.
    */
   readonly interrupt?: (context: Pick<ActionContext<State>, 'state' | 'prepare'>, time: number) => State;
+  /** Replaces an action before it is logged. A link's actions skip this, so a new rule can't change what they do. */
+  readonly admit?: (action: Action) => Action;
   /** Replaces an action that holds typed text which others mustn't see. The replacement must leave the same keys. */
   readonly share?: (action: Action) => Action;
   /** Easiest first. */

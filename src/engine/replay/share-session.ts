@@ -12,7 +12,7 @@ import {
 import { count } from '#lib/words.ts';
 import type { Action } from './action.ts';
 import { commandAction, noteAction } from './session-link.ts';
-import { isShareable, LEFT_OUT } from './shareable.ts';
+import { isShareable, LEFT_OUT, passesForData } from './shareable.ts';
 
 /** Only the signatures, so that sharing needn't load Lua. A test compares them with the real commands. */
 export const SCRIPT_SIGNATURES: Readonly<Record<string, Callable>> = {
@@ -34,6 +34,9 @@ export const SCRIPT_SIGNATURES: Readonly<Record<string, Callable>> = {
 
 const ON_DATA = { ...dataCommands, ...transactionCommands, ...SCRIPT_SIGNATURES };
 const KNOWN = { ...commands, ...connectionCommands, ...SCRIPT_SIGNATURES };
+
+/** Whether a typed line is a shell command that must stay out of a session, because {@link shareSession} would share it. */
+export const isDisguisedShellLine = (line: string): boolean => passesForData(line, ON_DATA);
 
 /** A playground session as others may see it. Notes replace the lines that aren't shareable, and the keys are the same. */
 export function shareSession(log: readonly Action[]): Action[] {

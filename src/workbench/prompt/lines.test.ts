@@ -298,6 +298,8 @@ describe('a text that is too long', () => {
     ['a shell’s line that goes on', `redis-cli SET a ${'x'.repeat(90)}\\\n`],
     ['a shell’s commands', 'redis-cli;'],
     ['blank lines', '\n'],
+    ['operators', '&'],
+    ['redirections', 'DEL >a'],
   ])('is read in one go, whatever it repeats: %s', (_, part) => {
     readLines(part.repeat(500_000 / part.length));
   });

@@ -4,6 +4,7 @@ import { Scripting } from '#engine/lua/index.ts';
 import { splitArgs } from '#engine/redis/index.ts';
 import { commandAction, encodeSession, type Action } from '#engine/replay/index.ts';
 import { SCRIPT_SIGNATURES } from '#engine/replay/share-session.ts';
+import { DATA_LINES, SHELL_LINES } from '#engine/replay/testing/shell-lines.ts';
 import { readLines } from './lines.ts';
 import { decodeSession, linkOf } from './link.ts';
 import { Simulation } from './simulation.ts';
@@ -33,6 +34,12 @@ const PRIVATE = [
   '? hunter2',
   'exec redis-server --requirepass hunter2',
   'watch "redis-cli -a hunter2 LLEN l"',
+  'KEYS bull:* | xargs redis-cli -a hunter2 DEL',
+  `redis-cli KEYS '*' -a hunter2`,
+  'KEYS * -a hunter2',
+  'set REDIS_PASSWORD=hunter2 && node app.js',
+  'EXISTS n --pass hunter2',
+  'ZRANGE z 0 -1 -u redis://:hunter2@db',
   'MULTI hunter2',
   'DISCARD hunter2',
   'RESET hunter2',
@@ -109,6 +116,43 @@ test.each([
   expect(link).toContain('INCR+n');
   expect(link).not.toContain('hunter2');
 });
+
+const typed = (lines: readonly string[]): Action[] =>
+  lines.flatMap((line) => readLines(line).commands.map(commandAction));
+
+test.each([
+  ...SHELL_LINES,
+  `redis-cli KEYS '*' -a hunter2`,
+  'redis-cli -h db DEL a -a hunter2',
+  'redis-cli -a x PING && redis-cli RPUSH l a --pass hunter2',
+  'echo "DEL a -a hunter2" | redis-cli',
+  '$ set X=hunter2&& node',
+  '127.0.0.1:6379> DEL a -a hunter2',
+  'watch -n 1 curl -u ann:hunter2 db',
+])('the shell command %s stays out of the link, which gives the same keys', (line) => {
+  for (const lines of [[line], ['MULTI', 'INCR n', line, 'EXEC']]) {
+    const log = typed(['SET a 1', ...lines, 'INCR m']);
+    expect(linkOf(log)).not.toContain('hunter2');
+    expect(keysAfter(received(log))).toBe(keysAfter(log));
+  }
+});
+
+test('a shell command that would write is given back with the reason', () => {
+  const text = 'SET a 1\nRPUSH l a | b';
+  expect(readLines(text)).toEqual({ commands: [], problem: expect.stringMatching(/Line 2: .*shell/), rest: text });
+});
+
+test.each([...DATA_LINES, `EVAL "local a = 1; return a > 0 and redis.call('INCR', 'e')" 0`])(
+  'runs and shares the data in %s',
+  (line) => expect(received(typed([`${line} # a | b`]))).toEqual(logOf([line])),
+);
+
+test.each([
+  `redis-cli -a x RPUSH l '-a' b "|" c \\; d | cat`,
+  '1706648460.123456 [0 lua] "RPUSH" "l" "-a" "b" "|" "c" ";" "d"',
+])('runs and shares the quoted data in %s', (line) =>
+  expect(received(typed([line]))).toEqual(logOf(['RPUSH l -a b | c ; d'])),
+);
 
 test('a link that already holds a password opens unchanged', () => {
   expect(decodeSession('3.AUTH+hunter2._end').log).toEqual(logOf(['AUTH hunter2']));

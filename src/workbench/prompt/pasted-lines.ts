@@ -6,6 +6,7 @@ import {
   type PromptedLine,
 } from '#engine/diagnosis/index.ts';
 import { monitoredText, typedLine } from '#engine/redis/index.ts';
+import { isDisguisedShellLine, SHELL_ADVICE } from '#engine/replay/index.ts';
 import { readShellCalls, type ShellCalls } from './shell-calls.ts';
 
 /** A line with commands on it, together with the lines that continue it. */
@@ -93,8 +94,8 @@ function readLine(lines: readonly string[], first: number, split: PromptedLine |
     if (echoed === undefined || calls.commands?.[0]?.length !== 0) return { ...line, ...calls };
   }
   const command = echoed === undefined ? text.trim() : shellWords(echoed).words.join(' ');
-  const { words } = typedLine(OWN_COMMAND.test(command) ? '' : command);
-  return { ...line, commands: words && [words] };
+  const { command: typed, words } = typedLine(OWN_COMMAND.test(command) ? '' : command);
+  return { ...line, commands: words && [words], ...(isDisguisedShellLine(typed) && { refusal: SHELL_ADVICE }) };
 }
 
 /** Returns the index of the line after a command, which continues while a quote is open or after a shell’s `\`. */

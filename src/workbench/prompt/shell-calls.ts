@@ -1,5 +1,6 @@
 import { parseCliArguments, shellWords, splitPrompt } from '#engine/diagnosis/index.ts';
-import { formatCommand, toBytes } from '#engine/redis/index.ts';
+import { formatCommand, quote, toBytes } from '#engine/redis/index.ts';
+import { isDisguisedShellLine, SHELL_ADVICE } from '#engine/replay/index.ts';
 
 export interface ShellCalls {
   /** The words of each command, as byte strings. Undefined if a quote is never closed. */
@@ -30,12 +31,19 @@ export function readShellCalls(text: string): ShellCalls {
         refusal:
           'the playground has no shell to expand a variable or run another program. Write the value in its place.',
       };
+    if (isDisguisedShellLine(withQuotes(command, source))) return { commands, refusal: SHELL_ADVICE };
     if (![...options.keys()].some((option) => MODE.test(option))) commands.push(command.map(toBytes));
     const next = /^[^#]*?(?:;|&&|\|\|)/.exec(rest);
     const split = next ? splitPrompt(rest.slice(next[0].length)) : undefined;
     left = split?.kind === 'call' ? split.rest : undefined;
   }
   return { commands };
+}
+
+/** Rebuilds a call’s command as a line, quoting each word that was quoted or escaped in the `source`. */
+function withQuotes([name = '', ...args]: readonly string[], source: string): string {
+  const bare = new Set(source.slice(source.indexOf(name)).split(/\s+/));
+  return [name, ...args.map((word) => (bare.has(word) ? word : quote(toBytes(word))))].join(' ');
 }
 
 /** Whether a shell would expand part of a line, which it doesn’t do in single quotes or after a backslash. */

@@ -1,6 +1,7 @@
 import { MAIL } from '#engine/queue/keys.ts';
 import { CronExpressionParser } from 'cron-parser';
 import { Replay } from '#engine/replay/index.ts';
+import { SHELL_LINES } from '#engine/replay/testing/shell-lines.ts';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { goals } from './contract.ts';
@@ -125,4 +126,19 @@ test.each(['AUTH hunter2', 'hunter2', 'set PASSWORD=hunter2', 'AUTH "hunter2'])(
   expect(replay.link()).toContain('ZADD_20mistake');
   expect(after(replay.link()).keys.list(MAIL.wait)).toEqual(['a']);
   expect(replay.privateLink()).toContain('hunter2');
+});
+
+test.each(SHELL_LINES)('shares nothing of the shell command %s, and gives the same keys', async (line) => {
+  const [sender, recipient] = [new Replay(workshop), new Replay(workshop)];
+  for (const command of ['RPUSH a 1', line]) sender.act('command', command);
+  expect([sender.link(), sender.session(), JSON.stringify(sender.transcript())].join()).not.toContain('hunter2');
+  await recipient.open(sender.link());
+  expect(recipient.session()).toBe(sender.session());
+});
+
+test('runs a quoted operator as data, and an unquoted one if an earlier link holds it', () => {
+  const replay = new Replay(workshop);
+  replay.act('command', `RPUSH ${MAIL.wait} a "|" b`);
+  for (const link of [replay.link(), replay.link().replaceAll('_22', '')])
+    expect(after(link).keys.list(MAIL.wait)).toEqual(['a', '|', 'b']);
 });

@@ -22,6 +22,8 @@ import {
   isShareable,
   LEFT_OUT,
   oneOf,
+  passesForData,
+  SHELL_ADVICE,
   whole,
   type Action,
   type ActionContext,
@@ -42,6 +44,8 @@ const ATTEMPTS = 3;
 const BACKOFF = { type: 'exponential', delay: 1_000, jitter: 0.5 };
 /** How many of the earliest delayed jobs can be promoted from the drawing. */
 export const PROMOTABLE = 3;
+/** Logged in place of a shell command that Redis would have run as data. */
+const SHELL_LINE = '(shell command)';
 
 type Mail = (typeof MAILS)[number];
 type Delay = keyof typeof DELAYS;
@@ -225,6 +229,7 @@ function promoteRank(context: Context, rank: number): Outcome {
 
 function command({ send, state }: Context, line: string): Outcome {
   if (line === LEFT_OUT) return { state, sentence: 'A line was left out here: only commands on data are shared.' };
+  if (line === SHELL_LINE) return { state, sentence: `Not run: ${SHELL_ADVICE}` };
   const words = splitArgs(toBytes(line));
   if (!words) return { state, sentence: 'That command has an unclosed quote.' };
   if (words.length === 0) return { state, sentence: 'Type a command, such as `ZRANGE`.' };
@@ -235,6 +240,11 @@ function command({ send, state }: Context, line: string): Outcome {
     state: { ...state, added: undefined, upserts: state.upserts + Number(isUpsert) },
     sentence: `Redis ${isRefused ? 'rejected' : 'ran'} your command. Its reply is below.`,
   };
+}
+
+function admit(action: Action): Action {
+  const isShell = action.name === 'command' && passesForData(String(action.args[0]), queueCommands);
+  return isShell ? { ...action, args: [SHELL_LINE] } : action;
 }
 
 function share(action: Action): Action {
@@ -320,6 +330,7 @@ export const workshop: Scenario<WorkshopState, WorkshopActions> = {
       run: command,
     },
   },
+  admit,
   share,
   goals: GOALS,
 };

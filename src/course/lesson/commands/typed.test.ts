@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { runTyped, typedLines } from './typed.ts';
+import { DATA_LINES, SHELL_LINES } from '#engine/replay/testing/shell-lines.ts';
+import { runTyped, sessionOf, typedLines } from './typed.ts';
 
 describe('the lines of a block', () => {
   test('are words in redis-cli’s quoting, text as UTF-8', () => {
@@ -69,5 +70,20 @@ describe('a run', () => {
   test('prints of a long reply its beginning', () => {
     const [, reply] = runTyped(`RPUSH l ${'a '.repeat(5000)}\nLRANGE l 0 -1`).map((line) => line.reply);
     expect(reply?.split('\n').at(-1)).toBe('… 4,800 more');
+  });
+});
+
+describe('a link to the playground', () => {
+  const tooLong = 'GET a\n'.repeat(1_500);
+
+  test.each(SHELL_LINES)('leaves out %s, which writes nothing', (line) => {
+    expect(runTyped(`SET a 1\n${line}\nKEYS *`).at(-1)?.reply).toBe('1) "a"');
+    expect(sessionOf(line)).not.toContain('hunter2');
+    expect(sessionOf(`SET a 1\n${line}\n${tooLong}`)).toBe('3.SET+a+1._end');
+  });
+
+  test.each(DATA_LINES)('holds %s, which runs', (line) => {
+    expect(runTyped(line)[0]?.reply).not.toMatch(/Not run|error/);
+    expect(sessionOf(line)).not.toContain('left');
   });
 });

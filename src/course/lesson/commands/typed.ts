@@ -1,5 +1,14 @@
 import { Budget, BudgetSpent, Redis, shortReply, typedLine, type TypedLine } from '#engine/redis/index.ts';
-import { MAX_LINK, commandAction, encodeSession, linkOfState, shareSession } from '#engine/replay/index.ts';
+import {
+  MAX_LINK,
+  SHELL_ADVICE,
+  commandAction,
+  encodeSession,
+  isDisguisedShellLine,
+  linkOfState,
+  noteAction,
+  shareSession,
+} from '#engine/replay/index.ts';
 
 /** A line that has run. */
 export interface Answered {
@@ -45,7 +54,7 @@ function runOn(redis: Redis, code: string, before = ''): Answered[] {
     for (const { words } of typedLines(before)) if (words?.length) redis.call(...words);
     for (const { command, comment, words } of typedLines(code)) {
       if (printed > MAX_LINES) return [...answered, stopped(`the output is longer than ${MAX_LINES} lines`)];
-      const reply = replyTo(redis, words);
+      const reply = isDisguisedShellLine(command) ? `Not run: ${SHELL_ADVICE}` : replyTo(redis, words);
       printed += reply?.split('\n').length ?? 1;
       answered.push({ command, comment, reply });
     }
@@ -67,8 +76,11 @@ function replyTo(redis: Redis, words: readonly string[] | undefined): string | u
 
 /** The link text of a playground in which a block of commands has run; of too long a block, only what it left behind. */
 export function sessionOf(code: string, before = ''): string {
-  const commands = typedLines(`${before}\n${code}`).flatMap(({ words }) => (words?.length ? [words] : []));
-  const link = encodeSession(shareSession(commands.map(commandAction)));
+  const log = typedLines(`${before}\n${code}`).flatMap(({ command, words }) => {
+    if (isDisguisedShellLine(command)) return [noteAction('A shell command was left out.')];
+    return words?.length ? [commandAction(words)] : [];
+  });
+  const link = encodeSession(shareSession(log));
   if (link.length <= MAX_LINK) return link;
   const redis = new Redis();
   runOn(redis, code, before);
