@@ -65,33 +65,41 @@ export function forgetText(name: string): void {
   }
 }
 
-function keepText(name: string, text: string | undefined): void {
+/** Saves a text for {@link keptText} now. Returns false if storage is blocked or full. */
+export function keepText(name: string, text: string | undefined): boolean {
   // A visit with nothing to keep leaves an earlier visit's text for Back.
   if (text !== undefined || isFromThisVisit(name)) forgetText(name);
-  if (text === undefined) return;
+  if (text === undefined) return true;
   try {
     sessionStorage.setItem(LAST_VISIT_KEY, `${visitId()} ${Date.now()}`);
     sessionStorage.setItem(`${name}-visit`, visitId());
     sessionStorage.setItem(name, `${location.href}\n${text}`);
+    return true;
   } catch {
-    // The page cannot say so, because the reader has left it.
+    return false;
   }
 }
 
 /**
- * Keeps a text for {@link keptText} whenever the page is left or hidden, because a phone can discard a background tab
- * without `pagehide`. Nothing is kept if storage is blocked or full.
- * @param getText returns undefined if there is nothing to keep
+ * Calls `keep` whenever the page is left or hidden, because a phone can discard a background tab without `pagehide`.
  * @returns a function that stops this
  */
-export function keepOnLeave(name: string, getText: () => string | undefined): () => void {
+export function onLeave(keep: () => void): () => void {
   const listeners = new AbortController();
   const { signal } = listeners;
-  const keep = (): void => keepText(name, getText());
   window.addEventListener('pagehide', keep, { signal });
   document.addEventListener('visibilitychange', keep, { signal });
   // Following an anchor adds a history entry without a state.
   window.addEventListener('hashchange', markHistoryEntry, { signal });
   markHistoryEntry();
   return () => listeners.abort();
+}
+
+/**
+ * Keeps a text for {@link keptText} when the reader leaves. Nothing is kept if storage is blocked or full.
+ * @param getText returns undefined if there is nothing to keep
+ * @returns a function that stops this
+ */
+export function keepOnLeave(name: string, getText: () => string | undefined): () => void {
+  return onLeave(() => keepText(name, getText()));
 }

@@ -2,7 +2,7 @@ import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { isLinkText } from '#lib/link-envelope.ts';
 import { useReplacedTexts } from '#ui/use-replaced-texts.ts';
 import { checkSize, fromFragment, readTextFile, type InspectionInput } from '#engine/diagnosis/index.ts';
-import { useSavedInput, useSavedReplaced } from './use-saved-input.ts';
+import { useSavedInput } from './use-saved-input.ts';
 
 const BROKEN_LINK = 'This link could not be read because part of it is missing. Ask the sender to share it again.';
 
@@ -75,8 +75,7 @@ export function useInput(): InputState {
     window.addEventListener('hashchange', listener);
     return () => window.removeEventListener('hashchange', listener);
   }, []);
-  useSavedInput(input, setInput);
-  useSavedReplaced(replaced.texts, replaced.setTexts);
+  useSavedInput(input, setInput, replaced.texts, replaced.setTexts);
 
   const restore = replaced.texts.length > 0 ? replaced.restore : undefined;
   return { input, refusal, setText, replaceText, restore, openFile };

@@ -1,13 +1,11 @@
 /** Keeps the reader's texts through a reload or Back. They are private, so they never go to `localStorage`. */
 import { useEffect, useEffectEvent } from 'react';
 import { isLinkText } from '#lib/link-envelope.ts';
-import { keepOnLeave, keptText } from '#ui/kept-text.ts';
+import { keepWithReplaced, replacedName } from '#ui/kept-replaced.ts';
+import { keptText, onLeave } from '#ui/kept-text.ts';
 import type { PageInput } from './use-input.ts';
 
 const INPUT_KEY = 'inspected';
-const REPLACED_KEY = 'inspected-replaced';
-/** One large file must not fill the storage, which would then refuse the other texts too. */
-const MAX_REPLACED_LENGTH = 1_000_000;
 
 const writeInput = ({ pastedAt, text }: PageInput): string => `${pastedAt} ${text}`;
 
@@ -17,28 +15,26 @@ export function readInput(saved = ''): PageInput | undefined {
   return text === undefined ? undefined : { text, pastedAt: Number(pastedAt), source: 'restored' };
 }
 
-export function useSavedInput(input: PageInput, restore: (input: PageInput) => void): void {
-  const getText = useEffectEvent(() => {
+/** @param replaced the texts behind “Restore text”, newest first */
+export function useSavedInput(
+  input: PageInput,
+  restore: (input: PageInput) => void,
+  replaced: readonly PageInput[],
+  restoreReplaced: (inputs: PageInput[]) => void,
+): void {
+  const keep = useEffectEvent(() => {
+    const own = input.text === '' ? undefined : writeInput(input);
     // A link’s text would come back as the reader’s own, and its connection would then be trusted.
-    if (input.source === 'link') return keptText(INPUT_KEY);
-    return input.text === '' ? undefined : writeInput(input);
+    const text = input.source === 'link' ? keptText(INPUT_KEY) : own;
+    const items = replaced.map((one) => JSON.stringify(writeInput(one)));
+    keepWithReplaced(INPUT_KEY, text, items, (fitting) => `[${fitting.join()}]`);
   });
   useEffect(() => {
     const saved = readInput(keptText(INPUT_KEY));
     if (saved && !isLinkText(location.hash.slice(1))) restore(saved);
-    return keepOnLeave(INPUT_KEY, () => getText());
-  }, [restore]);
-}
-
-export function useSavedReplaced(inputs: readonly PageInput[], restore: (inputs: PageInput[]) => void): void {
-  const getText = useEffectEvent(() => {
-    const saved = inputs.filter(({ text }) => text.length <= MAX_REPLACED_LENGTH).map(writeInput);
-    return saved.length === 0 ? undefined : JSON.stringify(saved);
-  });
-  useEffect(() => {
-    restore(readInputs(keptText(REPLACED_KEY)));
-    return keepOnLeave(REPLACED_KEY, () => getText());
-  }, [restore]);
+    restoreReplaced(readInputs(keptText(replacedName(INPUT_KEY))));
+    return onLeave(() => keep());
+  }, [restore, restoreReplaced]);
 }
 
 /** Reads the saved texts that presses replaced. Returns none if they are damaged. */

@@ -49,7 +49,7 @@ test('restores the last session first, with the steps that were undone, after a 
   await before.session.settled();
 
   const { session, replaced } = playground();
-  replaced.load(`damaged\n${before.replaced.toText()}`);
+  replaced.load(`damaged\n${before.replaced.toLines().join('\n')}`);
   replaced.restore();
   await session.settled();
   expect(session.link()).toBe('3.GET+a._end');

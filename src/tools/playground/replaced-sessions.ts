@@ -47,13 +47,12 @@ export class ReplacedSessions {
     }, 'Previous session restored.');
   }
 
-  /** A line for each session: how many of its steps are applied, a space and its link text. Undefined if there is none. */
-  readonly toText = (): string | undefined =>
-    this.all()
-      .map(({ log, position }) => `${position} ${encodeSession(log)}`)
-      .join('\n') || undefined;
+  /** A line for each session, oldest first: how many of its steps are applied, a space and its link text. */
+  toLines(): string[] {
+    return this.all().map(({ log, position }) => `${position} ${encodeSession(log)}`);
+  }
 
-  /** Reads the result of {@link toText}, skipping any damaged line. */
+  /** Reads a text made of {@link toLines}, skipping any damaged line. */
   load(text: string): void {
     this.#store.set(
       text.split('\n').flatMap((line) => {

@@ -1,6 +1,7 @@
 import { useEffect, useEffectEvent, useRef } from 'react';
 import { encodeSession } from '#engine/replay/index.ts';
-import { keepOnLeave, keptText } from '#ui/kept-text.ts';
+import { keepWithReplaced, replacedName } from '#ui/kept-replaced.ts';
+import { keptText, onLeave } from '#ui/kept-text.ts';
 import { EXAMPLE } from './example.ts';
 import type { ReplacedSessions } from './replaced-sessions.ts';
 import { decodeSession, linkOf } from '#workbench/prompt/link.ts';
@@ -21,7 +22,6 @@ function linkInUrl(): string {
 }
 
 const STORAGE_KEY = 'playground';
-const REPLACED_KEY = 'playground-replaced';
 
 /** Browsers rate-limit `history.replaceState`. */
 const URL_THROTTLE_MS = 400;
@@ -62,7 +62,7 @@ export function useAddress(
       openLink(text);
       markOpening();
     };
-    replaced.load(keptText(REPLACED_KEY) ?? '');
+    replaced.load(keptText(replacedName(STORAGE_KEY)) ?? '');
     // The URL lacks a session that is too long, has private lines, was replaced by an anchor or changed during a reload.
     const kept = keptText(STORAGE_KEY);
     const log = kept === undefined ? undefined : decodeSession(kept, Infinity).log;
@@ -79,16 +79,19 @@ export function useAddress(
   }, [session, replaced]);
 
   useEffect(() => {
-    return keepOnLeave(STORAGE_KEY, () => {
+    const textToKeep = (): string | undefined => {
       if (opening.current) return opening.current.kept;
       const current = session.link();
       // A reload ignores any URL that was written after it began, so the URL can't be trusted once we have written it.
       if (writtenAt.current !== undefined) return current;
       return current === encodeSession(decodeSession(linkInUrl()).log ?? EXAMPLE) ? undefined : current;
-    });
-  }, [session]);
-
-  useEffect(() => keepOnLeave(REPLACED_KEY, replaced.toText), [replaced]);
+    };
+    return onLeave(() =>
+      keepWithReplaced(STORAGE_KEY, textToKeep(), replaced.toLines().toReversed(), (lines) =>
+        lines.toReversed().join('\n'),
+      ),
+    );
+  }, [session, replaced]);
 
   useEffect(() => {
     if (!isChanged) return;
