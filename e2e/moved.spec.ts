@@ -78,6 +78,20 @@ for (const { release: name, path, key, text, part, steps, keys } of readList('se
   });
 }
 
+for (const { release: name, path, commands, ...saved } of readList('blocks')) {
+  test(`restores the block of commands that ${name} saved`, async ({ page }) => {
+    await page.goto(path);
+    await page.addInitScript(({ key, text }) => sessionStorage.setItem(key, `${location.href}\n${text}`), saved);
+    await page.reload();
+    const block = page.getByRole('group', { name: 'Redis commands' }).first();
+    await wake(block);
+    for (const text of commands) {
+      await expect(block.getByRole('textbox')).toHaveValue(text);
+      await block.getByRole('button', { name: 'Restore text' }).click();
+    }
+  });
+}
+
 for (const { release: name, ...sizing } of readList('sizing')) {
   test(`restores the calculator's fields that ${name} saved`, async ({ page }) => {
     await page.goto('/production/capacity/');

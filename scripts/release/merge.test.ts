@@ -22,7 +22,9 @@ const entriesOf = (list) => readList(list).map(({ release: _release, ...entry })
 const repeated = (change = {}) => ({
   name: 'abcd1234',
   routes: readRoutes(),
-  ...Object.fromEntries(['links', 'sessions', 'lab', 'score', 'sizing'].map((list) => [list, entriesOf(list)])),
+  ...Object.fromEntries(
+    ['links', 'sessions', 'lab', 'score', 'sizing', 'blocks'].map((list) => [list, entriesOf(list)]),
+  ),
   storage: entriesOf('storage').slice(-1),
   ...change,
 });

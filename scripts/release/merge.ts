@@ -48,6 +48,7 @@ const TRAITS: { readonly [List in keyof Entries]: (entry: Entries[List]) => stri
   lab: whole,
   score: whole,
   sizing: whole,
+  blocks: whole,
   editions: whole,
   storage: (entry) => listFields(entry, ''),
 };

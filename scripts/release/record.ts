@@ -13,6 +13,7 @@ import { Recorder } from './recorder.ts';
 import { listRoutes } from './routes.ts';
 import {
   downloadProgress,
+  recordBlock,
   recordInspector,
   recordLab,
   recordPlayground,
@@ -67,6 +68,7 @@ async function record(): Promise<Release> {
     const lab = await recordLab(recorder);
     const score = await recordScore(recorder);
     const sizing = await recordSizing(recorder);
+    const block = await recordBlock(recorder);
     const progressFile = await downloadProgress(recorder);
     const localStorage = await page.evaluate<Entries['storage']['localStorage']>('({ ...localStorage })');
     return {
@@ -76,6 +78,7 @@ async function record(): Promise<Release> {
       lab: [lab],
       score,
       sizing: [sizing],
+      blocks: [block],
       storage: [{ localStorage, progressFile }],
     };
   } finally {

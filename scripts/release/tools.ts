@@ -138,6 +138,24 @@ export async function recordSizing({ page }: Recorder): Promise<Entries['sizing'
   return { text: stored.slice(stored.indexOf('\n') + 1), fields };
 }
 
+/** Edits a block of commands before and after Reset, and returns what it saved along with what was typed. */
+export async function recordBlock({ page }: Recorder): Promise<Entries['blocks']> {
+  const path = '/r4-03/fifo-within-a-tier/';
+  const key = `commands:${path}:0`;
+  const [shown, replaced] = ['SET "café key" 1\nGET "café key"', 'ZADD jobs 1 a'] as const;
+  await page.goto(path);
+  const block = page.getByRole('group', { name: 'Redis commands' }).first();
+  await wake(block);
+  await block.getByRole('button', { name: 'Edit and run' }).click();
+  await block.getByRole('textbox').fill(replaced);
+  await block.getByRole('button', { name: 'Reset' }).click();
+  await block.getByRole('textbox').fill(shown);
+  await page.reload();
+  const stored = await page.evaluate((name) => sessionStorage.getItem(name), key);
+  if (!stored) throw new Error(`The block saved nothing under "${key}".`);
+  return { path, key, text: stored.slice(stored.indexOf('\n') + 1), commands: [shown, replaced] };
+}
+
 /** Changes each preference from its default, and returns the text of the progress file. */
 export async function downloadProgress(recorder: Recorder): Promise<string> {
   const { page } = recorder;

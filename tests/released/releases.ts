@@ -24,6 +24,8 @@ export interface Entries {
   readonly score: Readonly<Record<'link' | 'tab' | 'formula' | 'result', string>>;
   /** What the capacity calculator saved in sessionStorage, and the text of each field by its label. */
   readonly sizing: { readonly text: string; readonly fields: Readonly<Record<string, string>> };
+  /** What the first block of commands on a page saved in sessionStorage, and its texts, starting with the one shown. */
+  readonly blocks: Readonly<Record<'path' | 'key' | 'text', string>> & { readonly commands: readonly string[] };
   /** The format of a release's progress, and the pages and tasks that its readers could finish. */
   readonly editions: { readonly version: number; readonly edition?: number; readonly addresses: readonly string[] };
   /** One reader's localStorage, and their downloaded progress file. */

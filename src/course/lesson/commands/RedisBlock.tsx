@@ -1,4 +1,13 @@
-import { useEffect, useId, useRef, useState, type KeyboardEvent, type MouseEvent, type ReactNode } from 'react';
+import {
+  useEffect,
+  useEffectEvent,
+  useId,
+  useLayoutEffect,
+  useRef,
+  useState,
+  type KeyboardEvent,
+  type ReactNode,
+} from 'react';
 import { Button, Field } from '#ui/controls/index.ts';
 import { ToPlayground } from '#ui/controls/ToPlayground.tsx';
 import { fetchCode } from '#ui/fetch-code.ts';
@@ -6,6 +15,7 @@ import { useReplacedTexts } from '#ui/use-replaced-texts.ts';
 import { useUndoGuard } from '#ui/use-undo-guard.ts';
 import { count } from '#lib/words.ts';
 import { StaleNote } from '#workbench/StaleNote.tsx';
+import { editsByBlock, keepEdits } from './kept-edits.ts';
 import { Transcript } from './Transcript.tsx';
 import type { Answered } from './typed.ts';
 
@@ -28,16 +38,36 @@ export function RedisBlock({ lines: initialLines, setup }: Props): ReactNode {
   const before = sourceOf(setup);
   const editorId = useId();
   const hintId = useId();
-  const [editing, setEditing] = useState(false);
+  const block = useRef<HTMLDivElement>(null);
+  const toggle = useRef<HTMLButtonElement>(null);
+  const [openedBy, setOpenedBy] = useState<'press' | 'restore'>();
+  const editing = openedBy !== undefined;
   const [draft, setDraft] = useState(code);
   const [run, setRun] = useState({ code, lines: initialLines, turn: 0 });
   // Most readers never edit a block, so the full command set loads on demand.
   const [runner, setRunner] = useState<typeof import('./typed.ts')>();
-  const replaced = useReplacedTexts(draft === code ? undefined : { text: draft }, ({ text }) => runAgain(text));
+  const own = draft === code ? undefined : { text: draft };
+  const replaced = useReplacedTexts(own, ({ text }) => runAgain(text));
 
-  function toggleEditor({ currentTarget }: MouseEvent): void {
-    setEditing(!editing);
-    if (!runner) void fetchCode(currentTarget, () => import('./typed.ts'), setRunner);
+  const restoreEdits = useEffectEvent(() => {
+    // A block can hydrate before the page's own script has run.
+    keepEdits();
+    const edits = editsByBlock.get(block.current!);
+    if (!edits) return;
+    setDraft(edits.text ?? code);
+    replaced.setTexts(edits.replaced.map((text) => ({ text })));
+    openEditor('restore');
+  });
+  // These are layout effects so that the page can't be left between the first render and the restored one.
+  useLayoutEffect(() => restoreEdits(), []);
+  useLayoutEffect(() => {
+    const texts = replaced.texts.map(({ text }) => text);
+    editsByBlock.set(block.current!, own || texts.length > 0 ? { text: own?.text, replaced: texts } : undefined);
+  });
+
+  function openEditor(cause: typeof openedBy): void {
+    setOpenedBy(cause);
+    if (!runner) void fetchCode(toggle.current, () => import('./typed.ts'), setRunner);
   }
 
   function runAgain(text: string): void {
@@ -57,17 +87,31 @@ export function RedisBlock({ lines: initialLines, setup }: Props): ReactNode {
   }
 
   return (
-    <div className="redis-block" role="group" aria-label="Redis commands" translate="no">
+    <div ref={block} className="redis-block" role="group" aria-label="Redis commands" translate="no">
       <div className="redis-bar">
         {before ? <Setup lines={setup} /> : <p>Starts with an empty database</p>}
-        <Button data-early-press aria-expanded={editing} aria-controls={editorId} onClick={toggleEditor}>
+        {/* An early press asked for the editor, so it must not close one that a restore has opened. */}
+        <Button
+          ref={toggle}
+          data-early-press={!editing || undefined}
+          aria-expanded={editing}
+          aria-controls={editorId}
+          onClick={() => (editing ? setOpenedBy(undefined) : openEditor('press'))}
+        >
           Edit and run
         </Button>
       </div>
       <div id={editorId} className="redis-editor" hidden={!editing}>
         {editing && runner && (
           <>
-            <Editor text={draft} hintId={hintId} onChange={setDraft} onKeyDown={runOnEnter} onUndo={replaced.restore} />
+            <Editor
+              text={draft}
+              takesFocus={openedBy === 'press'}
+              hintId={hintId}
+              onChange={setDraft}
+              onKeyDown={runOnEnter}
+              onUndo={replaced.restore}
+            />
             <div className="redis-actions">
               <Button onClick={() => runAgain(draft)}>Run</Button>
               <Button onClick={reset}>Reset</Button>
@@ -79,7 +123,7 @@ export function RedisBlock({ lines: initialLines, setup }: Props): ReactNode {
                   ? 'Press Ctrl + Enter to run.'
                   : `You have reached the limit of ${MAX_CHARS} characters.`}
               </span>
-              <ToPlayground session={() => runner.sessionOf(run.code, before)} />
+              <ToPlayground session={() => runner.sessionOf(draft, before)} />
             </div>
             <div className="redis-stale" role="status">
               {draft !== run.code && <StaleNote button="Run" />}
@@ -97,18 +141,21 @@ export function RedisBlock({ lines: initialLines, setup }: Props): ReactNode {
 
 interface EditorProps {
   readonly text: string;
+  /** Whether the reader asked for the editor, and so expects their keys to go there. */
+  readonly takesFocus: boolean;
   readonly hintId: string;
   readonly onChange: (text: string) => void;
   readonly onKeyDown: (event: KeyboardEvent) => void;
   readonly onUndo: () => void;
 }
 
-function Editor({ text, hintId, onChange, onKeyDown, onUndo }: EditorProps): ReactNode {
+function Editor({ text, takesFocus, hintId, onChange, onKeyDown, onUndo }: EditorProps): ReactNode {
   const [rows] = useState(() => Math.min(text.split('\n').length + 1, MAX_ROWS));
   const field = useRef<HTMLTextAreaElement>(null);
   useUndoGuard(field, onUndo);
-  // The reader asked for the editor, so that is where the keys go.
-  useEffect(() => field.current!.focus(), []);
+  useEffect(() => {
+    if (takesFocus) field.current!.focus();
+  }, [takesFocus]);
   return (
     <Field label="Commands, one per line">
       <textarea
