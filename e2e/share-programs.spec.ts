@@ -34,6 +34,9 @@ async function expectRunToPrint(page: Page, text: string): Promise<void> {
 test('a lab link gives the same run without the secrets, and the sender keeps them', async ({ page, browser }) => {
   await page.goto('/lab/');
   await expect(button(page, 'Run')).toBeEnabled();
+  await button(page, 'Share').click();
+  await expect(page.getByText('The link includes all of your code, so check it for secrets.')).toBeVisible();
+  await page.keyboard.press('Escape');
   await page.getByLabel('Open a file').setInputFiles([
     { name: 'app.js', mimeType: 'text/plain', buffer: Buffer.from(PROGRAM) },
     { name: '.env', mimeType: 'text/plain', buffer: Buffer.from(SETTINGS) },
@@ -43,6 +46,7 @@ test('a lab link gives the same run without the secrets, and the sender keeps th
   const summary = page.getByText('The rest of your code is included');
   await expect(summary).toContainText('the secret in REDIS_PASSWORD');
   await expect(summary).toContainText('QUEUE_URL and STRIPE_SECRET_KEY, the unused setting ADMIN, and the comments');
+  await expect(summary).toContainText('The run can differ');
   await expectNoAxeViolations(page);
   await button(page, 'Copy link').click();
   await expect(page.getByText('Copied')).toBeVisible();

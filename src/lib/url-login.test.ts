@@ -22,6 +22,7 @@ test.each([
   'redis://localhost:6379/0',
   'redis://localhost:6379 is run by ops@example.com',
   'redis://[::1]:6379',
+  'redis://$1:***@db',
   'redis://${user}:${password}@${host}:${port}',
   'https://example.com/@scope/package',
   'http://localhost:3000/users?email=ann@example.com',

@@ -5,8 +5,13 @@ export const PLACEHOLDER = 'removed';
 const SCHEME_END = /((?<=[\w}]):\\?\/\\?\/)/;
 const INTERPOLATION = /(\$\{[\w.]+\})/;
 
+/** As in `***` or `$1`, with which code hides a login. */
+const MASK = /^(?:\*|\$\d)*$/;
+
+type Replacer = (literal: string) => string;
+
 /** Replaces the user and password of each URL in a text. The user `default` and any `${variable}` stay. */
-export function replaceLogins(text: string): string {
+export function replaceLogins(text: string, replacePassword: Replacer = () => PLACEHOLDER): string {
   const parts = text.split(SCHEME_END);
   // Only a text that is a URL from its start can have a space in its password.
   const end = /^[\w+.-]+$/.test(parts[0]!) ? /\n/ : /\s/;
@@ -15,7 +20,7 @@ export function replaceLogins(text: string): string {
       if (at === 0 || at % 2 === 1) return part;
       const isWeb = /(?:http|ws)s?$/i.test(parts[at - 2]!.slice(-5));
       const length = measureLogin(part.split(end, 1)[0]!, isWeb);
-      return length > 0 ? replaceLogin(part.slice(0, length)) + part.slice(length) : part;
+      return length > 0 ? replaceLogin(part.slice(0, length), replacePassword) + part.slice(length) : part;
     })
     .join('');
 }
@@ -33,14 +38,14 @@ function measureLogin(rest: string, isWeb: boolean): number {
   return (word.includes('@') ? word : rest).lastIndexOf('@');
 }
 
-function replaceLogin(login: string): string {
+function replaceLogin(login: string, replacePassword: Replacer): string {
   const [user = '', password] = login.split(/:(.*)/s);
-  const replaced = user === 'default' ? user : replaceLiterals(user);
-  return password === undefined ? replaced : `${replaced}:${replaceLiterals(password)}`;
+  const replaced = user === 'default' ? user : replaceLiterals(user, () => PLACEHOLDER);
+  return password === undefined ? replaced : `${replaced}:${replaceLiterals(password, replacePassword)}`;
 }
 
-const replaceLiterals = (text: string): string =>
+const replaceLiterals = (text: string, replace: Replacer): string =>
   text
     .split(INTERPOLATION)
-    .map((piece, at) => (at % 2 === 1 || piece === '' ? piece : PLACEHOLDER))
+    .map((piece, at) => (at % 2 === 1 || MASK.test(piece) ? piece : replace(piece)))
     .join('');

@@ -8,7 +8,7 @@ export { intervalOf, NOTICEABLE, type Run } from './explain/wait.ts';
 export { isTypeScript } from './language.ts';
 export { LIMITS } from './limits.ts';
 export { matchTabs, resolveTab } from './modules/resolve-tab.ts';
-export { isEnvFile, listAssignments, type Assignment } from './node/dotenv.ts';
+export { isEnvFile, isReadByRuntime, listAssignments, type Assignment } from './node/dotenv.ts';
 export { fromWallTime, offsetAt } from './node/time-zone.ts';
 export { STATE_KEYS } from './record/job-tracker.ts';
 export { KeyReplay } from './record/key-replay.ts';

@@ -23,6 +23,9 @@ const ASSIGNMENT =
 /** Settings that choose what dotenv reads, or how it is applied. Older versions decrypt a vault with `DOTENV_KEY`. */
 const UNSUPPORTED_SETTING = /^DOTENV_(?:CONFIG_)?(?:PATH|OVERRIDE|ENCODING|(?:DOTENV_)?KEY)$/;
 
+/** Whether a setting can affect a run although the program never mentions it. */
+export const isReadByRuntime = (name: string): boolean => name === 'TZ' || UNSUPPORTED_SETTING.test(name);
+
 /** A tab such as `.env`, `.env.test.local` or `config.env` holds settings, unless it has the extension of code. */
 export const isEnvFile = ({ name }: ProgramFile): boolean =>
   /\.env(?:rc|[._-][^/]*)?$|(?:^|\/)env\.[^/]+$/i.test(name) && !/\.(?:[cm]?[jt]sx?|json)$/i.test(name);

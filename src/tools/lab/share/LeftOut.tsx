@@ -4,7 +4,7 @@ import type { Omission } from './prepare-files.ts';
 
 /** Says what a link to a program leaves out, and that it includes everything else. */
 export function LeftOut({ omissions }: { readonly omissions: readonly Omission[] }): ReactNode {
-  if (omissions.length === 0) return <p>The link includes all of your code. No secrets were recognised in it.</p>;
+  if (omissions.length === 0) return <p>The link includes all of your code, so check it for secrets.</p>;
   return (
     <p style={{ overflowWrap: 'anywhere' }}>
       {omissions.map(({ file, what }, index) => (
@@ -12,6 +12,7 @@ export function LeftOut({ omissions }: { readonly omissions: readonly Omission[]
           From <code>{file}</code>, {index === 0 ? 'the link' : 'it'} leaves out <Prose text={what} />.{' '}
         </span>
       ))}
+      {omissions.some(({ canChangeRun }) => canChangeRun) && 'The run can differ if the code depends on those values. '}
       The rest of your code is included, so check it for other secrets.
     </p>
   );

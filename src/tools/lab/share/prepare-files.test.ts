@@ -36,6 +36,12 @@ describe('a settings tab', () => {
     'QUEUE_AUTH=auth',
     'QUEUE=prod-us-east-1-order-confirmation-emails-v2',
     'QUEUE=OrderConfirmationEmailsQueue2024',
+    'QUEUE=processingGrandChildren',
+    'AUTH_QUEUE=logins',
+    'QUEUE_AUTH=logins',
+    'ACCESS_TOKEN=15m',
+    'TENANT=123e4567-e89b-12d3-a456-426614174000',
+    'CLIENT_ID=x9Qp2LmV7rTz4KbN1cWy8A',
     'LOCK_KEY=lock:1',
     'ROTATE_TOKEN="*/5 * * * MON-FRI"',
     'TZ=America/Argentina/ComodRivadavia',
@@ -66,18 +72,21 @@ describe('a settings tab', () => {
     'MAILER=SG.x9Qp2LmV7rTz4KbN1cWy8A',
     'MAILER=k!9Vx$2p^Tq@7Lm&4z',
     'MAILER=0123456789abcdef0123456789abcdef',
-    'TENANT=123e4567-e89b-12d3-a456-426614174000',
+    'HEROKU=123e4567-e89b-12d3-a456-426614174000',
   ])('replaces the value of %s', (line) => {
-    expect(shareSetting(line)).toBe('removed-1');
+    expect(shareSetting(line)).toMatch(/^(?:SG\.)?removed-\dx*$/);
   });
 
   test.each([
-    ['REDIS_URL=redis://default:swordfish@db:6380/2 # live', 'redis://default:removed@db:6380/2'],
-    ['REDIS_URL=redis://default:sword#fish@db', 'redis://default:removed@db'],
-    ['REDIS_URL="rediss://app:sword fish@db"', 'rediss://removed:removed@db'],
+    ['REDIS_URL=redis://default:swordfish@db:6380/2 # live', 'redis://default:removed-1@db:6380/2'],
+    ['REDIS_URL=redis://default:sword#fish@db', 'redis://default:removed-1@db'],
+    ['REDIS_URL="rediss://app:sword fish@db"', 'rediss://removed:removed-1@db'],
     ['REDIS_URL=redis://db?password=swordfish&db=1', 'redis://db?password=removed-1&db=1'],
     ['MAPS=https://maps.example/find?key=swordfish', 'https://maps.example/find?key=removed-1'],
-    ['HOOK=https://hooks.example/services/x9Qp2LmV7rTz4KbN1cWy8A', 'https://hooks.example/services/removed-1'],
+    [
+      'HOOK=https://hooks.example/services/x9Qp2LmV7rTz4KbN1cWy8A',
+      'https://hooks.example/services/removed-1xxxxxxxxxxxxx',
+    ],
     ['REDIS={"port": 6380, "password": "swordfish"}', '{"port":6380,"password":"removed-1"}'],
     ['CREDENTIALS={"id": "ann"}', '{"id":"removed-1"}'],
   ])('replaces only the secret part of %s, so that it still parses', (line, value) => {
@@ -127,12 +136,48 @@ describe('code', () => {
     "const authHeader = '%';",
     "host: 'db',\npassword: '%',\nport: 6379,",
     "new Worker('mail', run, { connection: { password: '%",
-    "// Don't use this: password: '%',",
     'JSON.parse(\'{"password": "%"}\');',
     'REDIS_PASSWORD=%\nconst a = 1;',
     "const tls = { key: '-----BEGIN PRIVATE KEY-----%-----END PRIVATE KEY-----' };",
+    "new Redis({ password: cfg.get('REDIS_PASSWORD', '%') });",
+    "new Redis({ password: fromVault('P', '%') });",
+    "const password = orElse(process.env.P, '%');",
+    "connect(get(config, 'redis.password', '%'));",
+    "new Redis(`redis://:${encodeURIComponent('%')}@db`);",
+    "new Redis(`redis://${user}:${process.env.P ?? '%'}@db`);",
+    "new Redis('redis://:' + encodeURIComponent('%') + '@db');",
+    "if (password === '%') run();",
+    "if ('%' != job.data.apiKey) run();",
+    "if (request.headers['authorization'] !== 'Bearer %') stop();",
+    "connect('Server=db;User Id=app;Password=%;Encrypt=true');",
+    "exec('PGPASSWORD=% psql');",
+    'exec(`redis-cli -h ${host} -a % PING`);',
   ])('replaces the secret in %s', (template) => {
-    expect(shareCode(template.replace('%', 'sword!fish!and!chips'))).toBe(template.replace('%', 'removed-1'));
+    expect(shareCode(template.replace('%', 'sword!fish!and!chips'))).toBe(
+      template.replace('%', 'removed-1xxxxxxxxxxx'),
+    );
+  });
+
+  test.each([
+    "await redis.auth('%');",
+    "const password = '%';",
+    "if (password === '%') run(); login('%');",
+    "// await redis.auth('default', '%');",
+    "fetch('https://example.com/?token=%');",
+  ])('replaces a plain word in %s', (template) => {
+    expect(shareCode(template.replaceAll('%', 'swordfish'))).toBe(template.replaceAll('%', 'removed-1'));
+  });
+
+  test.each([
+    ["// password: process.env.P || 'hunter2'\nrun();", '// removed\nrun();'],
+    ['run(); // Production is at redis://:p@ss/word@db.', 'run(); // removed'],
+    ['// First:\r\n// redis-cli -a hunter2\r\n// Then run it.', '// First:\r\n// removed\r\n// Then run it.'],
+    ['/**\n * Log in:\n * curl -u ann:hunter2 db\n */', '/**\n * Log in:\n * removed\n */'],
+    ["// const password =\n//   'hunter2';", "// removed\n//   'removed-1';"],
+    ['run(/* a */ /* token=hunter2*/ 1);', 'run(/* a */ /* removed*/ 1);'],
+    ['`${a /* password = hunter2 */}`;', '`${a /* removed */}`;'],
+  ])('drops the line that looks like a credential from %j', (source, shared) => {
+    expect(shareCode(source)).toBe(shared);
   });
 
   test.each([
@@ -141,10 +186,9 @@ describe('code', () => {
     "new Redis('redis://:%@' + host);",
     "new Redis('redis://' + user + ':%@db');",
     "new Redis('redis://default:' + '%' + '@db');",
-    '// Production is at redis://:%@db.',
     'REDIS_URL=redis://default:%@db',
   ])('replaces the login in %s', (template) => {
-    expect(shareCode(template.replace('%', 'p@ss/word'))).toBe(template.replace('%', 'removed'));
+    expect(shareCode(template.replace('%', 'p@ss/word'))).toBe(template.replace('%', 'removed-1'));
   });
 
   test('replaces a secret in a JSON tab', () => {
@@ -153,13 +197,13 @@ describe('code', () => {
   });
 
   test('replaces a long random string under a name that only hints at a secret', () => {
-    expect(shareCode("const stripeKey = 'sk_x9Qp2LmV7rTz4KbN1cWy8A';")).toBe("const stripeKey = 'removed-1';");
+    expect(shareCode("const mailKey = 'k!9Vx$2p^Tq@7Lm&4z';")).toBe("const mailKey = 'removed-1xxxxxxxxx';");
   });
 
   test('keeps equal secrets equal, and different ones different', () => {
-    const source = "const tokenA = 'lock-a', tokenB = 'other'; finish('lock-a'); if (token === 'other') log('other');";
+    const source = "const secretA = 'lock-a', secretB = 'other'; finish('lock-a'); log('other');";
     expect(shareCode(source)).toBe(
-      "const tokenA = 'removed-1', tokenB = 'removed-2'; finish('removed-1'); if (token === 'removed-2') log('other');",
+      "const secretA = 'removed-1', secretB = 'removed-2'; finish('removed-1'); log('other');",
     );
   });
 
@@ -187,6 +231,25 @@ describe('code', () => {
     "const idempotencyKey = '0123456789abcdef0123456789abcdef';",
     "await redis.hget('session:token', 'owner');",
     "// The token is the lock's owner: don't share it.",
+    "const errors = { password: 'Password is required', updatePassword: 'UPDATE users SET hash = $1' };",
+    "const routes = { password: '/account/password', token: '/oauth2/token' }, dependencies = { jsonwebtoken: '^9.0.2' };",
+    "const names = { ROTATE_SECRET: 'ROTATE_SECRET', apiKey: 'x-api-key' }, stamp = format('YYYYMMDDHHmmssSSS');",
+    "enum Q { Auth = 'logins', RefreshToken = 'session-renewals-v2' }",
+    "const lifetimes = { accessToken: '15m', refreshToken: '7 days', resetToken: '900000' };",
+    "if (typeof password === 'string' && token !== 'expired') log({ password: '***' });",
+    "const secret = Buffer.from(process.env.SECRET, 'base64');",
+    String.raw`url.replace(/(redis:\/\/)[^@]+@/, '$1***@');`,
+    "url.replace(new RegExp('redis://[^:]*:[^@]+@'), 'redis://***:***@');",
+    String.raw`const isKey = /^sk_live_[0-9a-zA-Z]{24}$|password=\w+/.test(text);`,
+    "await redis.eval('local token=ARGV[1] return token', 0, 'UPDATE users SET password=$1');",
+    "const x9Qp2LmV7rTz4KbN1cWy8A = counts['processingGrandChildren'];",
+    "log('getX509CertificateV2Async', 'ECDHE-RSA-AES128-GCM-SHA256', 'export-20240130T210000Z', 'ZREVRANGEBYSCORE');",
+    "log('123e4567-e89b-12d3-a456-426614174000', 'bull:mail:order-123e4567-e89b-12d3-a456-426614174000');",
+    "add({ user: '507f1f77bcf86cd799439011', price: 'price_1MoBy5LkdIwHu7ixZhnattbh', avatar: '/img/users/A1/b2c3d4e5f6.png' });",
+    "log('bull:mail:V1StGXR8_Z5jdHi6B-myT'); const jobId = 'V1StGXR8_Z5jdHi6B-myT';",
+    "await redis.evalsha('e0e1f9fabfc9d4800c877a703b823ac0578ff8db', 0);",
+    'JSON.parse(\'{"traceId": "4bf92f3577b34da6a3ce929d0e0e4736"}\');',
+    "const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';",
     '/* é\r\n\t😀 */',
   ];
 
@@ -197,7 +260,29 @@ describe('code', () => {
   test('changes nothing in a program without secrets', () => {
     const name = fc.constantFrom('name', 'jobId', 'host', 'pattern', 'key', 'TOKEN_TTL', 'author', 'passed');
     const text = fc.string({ unit: 'grapheme' }).filter((value) => !value.includes('://'));
-    const declaration = fc.tuple(name, text).map(([key, value]) => `{ const ${key} = ${JSON.stringify(value)}; }`);
+    const word = fc.constantFrom(
+      ...'Processing Grand Children By Id Sync Html Pdf V2 Length Rhythm Utc 2024 Webhook Retry'.split(' '),
+    );
+    const longName = fc
+      .tuple(fc.uniqueArray(word, { minLength: 3, maxLength: 6 }), fc.constantFrom('', '_', '-'))
+      .map(([words, separator]) => `get${separator}${words.join(separator)}`);
+    const piece = fc.constantFrom(
+      'redis:\\/\\/',
+      '[^@]+',
+      '@',
+      ':',
+      '(\\w+)',
+      'password=',
+      "token: 'a1'",
+      '[/"]',
+      'x9Qp2LmV7rTz4KbN',
+    );
+    const value = fc.oneof(
+      fc.oneof(text, longName).map((one) => JSON.stringify(one)),
+      longName.map((one) => `${one.replaceAll('-', '$')}() /* ${one} */`),
+      fc.array(piece, { minLength: 1 }).map((pieces) => `/${pieces.join('')}/g`),
+    );
+    const declaration = fc.tuple(name, value).map(([key, code]) => `{ const ${key} = ${code}; }`);
     const separator = fc.constantFrom('\n', '\r\n', '\n\n  ');
     const program = fc.array(fc.tuple(fc.oneof(fc.constantFrom(...HARMLESS), declaration), separator));
     fc.assert(
@@ -210,6 +295,116 @@ describe('code', () => {
       }),
     );
   });
+});
+
+describe('a generated key', () => {
+  const BODY = 'x9Qp2LmV7rTz4KbN1cWy8A3e';
+
+  // A prefix is joined to its body here, so that a host's secret scanner doesn't refuse this file.
+  test.each([
+    "new Stripe('sk_live_%');",
+    "mail.setApiKey('SG.%.%');",
+    "post('https://hooks.slack.com/services/T0AB12CD3/B0EF45GH6/%');",
+    "post('https://discord.com/api/webhooks/112233445566778899/%-a_B');",
+    'post(`https://api.telegram.org/bot1122334455:AA%/sendMessage?text=${text}`);',
+    "verify('eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxIn0.%');",
+    "connect('AccountName=jobs;AccountKey=aB/%+cD==;EndpointSuffix=core.windows.net');",
+    "new Client(accountId, '%');",
+    "sign('wJal/K7MD/%');",
+    "get('https://maps.example/find?key=%&q=a');",
+    "const id = 'ghp_%';",
+    String.raw`send('first\n%');`,
+    '// The old one was %.',
+    '/* % */',
+    'MAILER=%\nrun();',
+    'heroku config:set MAILER % --app jobs',
+  ])('is replaced in %s', (template) => {
+    const source = template.replaceAll('%', BODY);
+    const shared = shareCode(source);
+    expect(shared).not.toMatch(/x9Qp|8A3e|eyJ|wJal/);
+    expect(shared).toHaveLength(source.length);
+    expect(shareCode(shared)).toBe(shared);
+  });
+
+  test.each([
+    ['hex', '0123456789abcdef'],
+    ['base 36', '0123456789abcdefghijklmnopqrstuvwxyz'],
+    ['base 64', '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ+/'],
+    ['base 64 for URLs', '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ-_'],
+  ])('of 32 characters of %s is nearly always replaced', (_, alphabet) => {
+    const key = fc.string({ unit: fc.constantFrom(...alphabet), minLength: 32, maxLength: 32 });
+    const missed = fc.sample(fc.noBias(key), 500).filter((value) => !shareCode(`use('${value}');`).includes('removed'));
+    expect(missed.length).toBeLessThan(5);
+  });
+
+  test('keeps its length and its prefix, and equals its copies', async () => {
+    const source = `const JWT_SECRET = 'correct_horse_battery_staple_and_more', key = 'sk_live_${BODY}';
+console.log(JWT_SECRET.length, key.length, key.startsWith('sk_live_'), key === 'sk_live_' + '${BODY}');
+console.log({ sk_live_${BODY}: 'pro' }[key]);
+const headers = { authorization: 'Bearer sk_live_${BODY}' };
+console.log(headers.authorization === \`Bearer \${key}\`);`;
+    const shared = shareCode(source);
+    expect(shared).not.toMatch(/correct|x9Qp/);
+    expect((await runSource(shared)).printed).toEqual(['37 32 true true', 'pro', 'true']);
+  });
+});
+
+describe('a copy of a secret', () => {
+  const COPIES = "// It was %.\nlogin('ann', '%');\nlog(`ann/%/${host}`.replace(/%/, ''));";
+
+  test.each([
+    ['a URL in the settings', '.env', 'REDIS_URL=redis://:hunter2@db'],
+    ['a dropped setting', '.env', 'OLD_PASSWORD=hunter2'],
+    ['a dropped URL', '.env', 'OLD_URL=redis://:hunter%32@db'],
+    ['a comment in the settings', '.env', '# DB_PASSWORD=hunter2'],
+    ['a URL in later code', 'other.js', "new Redis('redis://:hunter2@db');"],
+    ['a comment', 'other.js', "// password: process.env.P || 'hunter2'"],
+    ['a command line', 'other.js', '// redis-cli -a hunter2'],
+    ['a JSON tab', 'config.json', '{ "password": "hunter2" }'],
+  ])('from %s is replaced in every file', (_, name, source) => {
+    const main = `${COPIES} process.env.REDIS_URL + process.env.ARGS;`;
+    const { files } = prepareFiles([
+      { name: 'main.js', source: main.replaceAll('%', 'hunter2') },
+      { name: 'first.env', source: 'ARGS=ann,hunter2\n' },
+      { name, source },
+    ]);
+    expect(files[0].source).toBe(main.replaceAll('%', 'removed-1'));
+    expect(JSON.stringify(files)).not.toContain('hunter');
+  });
+
+  test('stays where it could be a coincidence that the run depends on', () => {
+    const rest = "new Queue('emails').add('a', {}, { delay: 123456 }); log(job123, 'after 123456 ms');";
+    expect(shareCode(`login({ password: 'emails', pass: '123456', secret: 'job123' }); ${rest}`)).toContain(rest);
+  });
+
+  test('is replaced inside a string if its words could only be a password', () => {
+    expect(shareCode("run('login ann supersecret', { password: 'supersecret' });")).not.toContain('super');
+  });
+
+  test('is replaced in a comment even if it is a plain word', () => {
+    expect(shareCode("// Try swordfish.\nlogin({ password: 'swordfish' });")).not.toContain('swordfish');
+  });
+});
+
+test('a setting that the runtime reads is kept, so a schedule runs at the same hour', async () => {
+  const files = [
+    { name: '.env', source: 'TZ=Asia/Tokyo\nUNUSED=1\n' },
+    { name: 'main.js', source: "import 'dotenv/config';\nconsole.log(new Date(0).getHours());" },
+  ];
+  expect((await runSource('', { files: prepareFiles(files).files })).printed).toEqual(['9']);
+});
+
+test('the summary names each kind of removal, and whether it can change the run', () => {
+  const { omissions } = prepareFiles([
+    { name: 'a.js', source: "new Redis('redis://:hunter2@db'); use('x9Qp2LmV7rTz4KbN1cWy8A');" },
+    { name: 'b.js', source: "login('hunter2');" },
+    { name: 'c.js', source: '// Use curl -u with your own login.' },
+  ]);
+  expect(omissions).toEqual([
+    { file: 'a.js', what: 'a value that looks like a key, and URL logins', canChangeRun: true },
+    { file: 'b.js', what: 'copies of secrets that were found elsewhere', canChangeRun: true },
+    { file: 'c.js', what: 'comments that look like credentials', canChangeRun: false },
+  ]);
 });
 
 test('every example and scenario is shared unchanged', async () => {
@@ -251,8 +446,9 @@ await new Queue(process.env.QUEUE, { connection }).add('reset-password', {});`,
       {
         file: '.env',
         what: 'the secrets in `REDIS_URL` and `STRIPE_SECRET_KEY`, the unused setting `ADMIN`, and the comments',
+        canChangeRun: true,
       },
-      { file: 'app.js', what: 'the secret in `password`' },
+      { file: 'app.js', what: 'the secret in `password`', canChangeRun: true },
     ]);
   });
 

@@ -1,13 +1,16 @@
 import { isEnvFile, type ProgramFile } from '#engine/runtime/index.ts';
-import { code, list } from '#lib/words.ts';
-import { cleanCode, findSecrets } from './secrets/code.ts';
-import { Placeholders, type Removal } from './secrets/placeholders.ts';
-import { cleanSettings } from './secrets/settings.ts';
+import { code, count, list } from '#lib/words.ts';
+import { cleanCode, scanCode } from './secrets/code.ts';
+import type { Cleaned, Removal } from './secrets/placeholders.ts';
+import { cleanSettings, findUsedSettings } from './secrets/settings.ts';
+import { TextCleaner } from './secrets/text.ts';
 
 export interface Omission {
   readonly file: string;
   /** Completes “The link leaves out …”. Names are between backticks. */
   readonly what: string;
+  /** False if only comments were left out. */
+  readonly canChangeRun: boolean;
 }
 
 export interface PreparedFiles {
@@ -20,20 +23,26 @@ const MAX_NAMES = 6;
 
 /** Returns copies of a program's files without the secrets that can be recognised. See docs/using/links.md. */
 export function prepareFiles(originals: readonly ProgramFile[]): PreparedFiles {
-  const placeholders = new Placeholders();
-  const allCode = originals.flatMap((file) => (isEnvFile(file) ? [] : file.source)).join('\n');
-  // Every secret is found before any code is rewritten, because one file can repeat another's.
-  const read = originals.map((file) =>
-    isEnvFile(file) ? cleanSettings(file.source, allCode, placeholders) : findSecrets(file, placeholders),
-  );
-  const cleaned = read.map((file) => ('literals' in file ? cleanCode(file, placeholders) : file));
+  const cleaner = new TextCleaner();
+  const isUsed = findUsedSettings(originals.flatMap((file) => (isEnvFile(file) ? [] : file.source)).join('\n'));
+  const scanned = originals.map((file) => (isEnvFile(file) ? file.source : scanCode(file, cleaner)));
+  const clean = (): Cleaned[] =>
+    scanned.map((file) => (typeof file === 'string' ? cleanSettings(file, isUsed, cleaner) : cleanCode(file, cleaner)));
+  const known = cleaner.placeholders.size;
+  let cleaned = clean();
+  // Cleaning finds more secrets, and the text before them may have had copies.
+  if (cleaner.placeholders.size > known) cleaned = clean();
   return {
     files: originals.map((file, index) => ({ ...file, source: cleaned[index]!.source })),
     omissions: cleaned.flatMap(({ removals }, index) =>
-      removals.length > 0 ? { file: originals[index]!.name, what: describe(removals) } : [],
+      removals.length > 0
+        ? { file: originals[index]!.name, what: describe(removals), canChangeRun: removals.some(isNotComment) }
+        : [],
     ),
   };
 }
+
+const isNotComment = ({ kind }: Removal): boolean => kind !== 'comment' && kind !== 'suspect-comment';
 
 function describe(removals: readonly Removal[]): string {
   const has = (wanted: Removal['kind']): boolean => removals.some(({ kind }) => kind === wanted);
@@ -43,11 +52,15 @@ function describe(removals: readonly Removal[]): string {
       names.length > MAX_NAMES + 1 ? [...names.slice(0, MAX_NAMES), `${names.length - MAX_NAMES} more`] : names;
     return names.length > 0 && `${names.length === 1 ? one : several} ${list(shown)}`;
   };
+  const keys = new Set(removals.flatMap(({ kind, name }) => (kind === 'key' ? name : []))).size;
   const parts = [
     named('value', 'the secret in', 'the secrets in'),
+    keys > 0 && (keys === 1 ? 'a value that looks like a key' : `${count(keys, 'value')} that look like keys`),
+    has('copy') && 'copies of secrets that were found elsewhere',
     has('login') && 'URL logins',
     named('unused', 'the unused setting', 'the unused settings'),
     has('comment') && 'the comments',
+    has('suspect-comment') && 'comments that look like credentials',
   ].filter((part) => part !== false);
   return parts.length > 1 ? `${parts.slice(0, -1).join(', ')}, and ${parts.at(-1)}` : parts.join('');
 }

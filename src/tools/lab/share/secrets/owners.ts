@@ -1,4 +1,4 @@
-/** Finds the names of the properties and variables that a string in code is the value or default of. */
+/** Finds the names of the properties and variables that a string in code is the value or default of, or is compared with. */
 import type { parser } from '@lezer/javascript';
 
 export type SyntaxNode = ReturnType<typeof parser.parse>['topNode'];
@@ -8,12 +8,18 @@ const TYPE = String.raw`[?!]?\s*:[\w\t |<>.[\]]+`;
 
 // Names are read from the text rather than the tree, because a pasted fragment often has syntax errors.
 const ASSIGNED_TO = new RegExp(String.raw`(?<=${NAME}\s*(?::|(?:${TYPE})?=|(?:\|\||\?\?)=?)\s*)`, 'y');
-const COMPARED_WITH = new RegExp(String.raw`(?<=${NAME}\s*[!=]==?\s*)`, 'y');
+const LAST_NAME = new RegExp(String.raw`(?<=${NAME}(?:\(\))?!?)`, 'y');
 /** As in `config.get('REDIS_PASSWORD', 'default')` and `headers.set('Authorization', '…')`. */
-const NAMED_BY_ARGUMENT = /(?<=(?:env|config|setting|header)[\w.<>]*\(\s*["'`]([\w.-]+)["'`],\s*)/iy;
+const NAMED_BY_ARGUMENT =
+  /(?<=(?:(?:env|config|setting|header)[\w.<>]*\(|\bget(?:Or\w+|String)?(?:<\w+>)?\((?:[\w.]+,)?)\s*["'`]([\w.:-]+)["'`],\s*)/iy;
+/** An argument after the name of a setting is its default, whatever the function is called. */
+const AFTER_SETTING = /(?<=(?:["'`][A-Z][A-Z\d_]*["'`]|\benv\.\w+),\s*)/y;
 /** A call whose result is its argument in another form, or which takes a default. */
 const WRAPPER = /(?<=\b(?:Buffer\.from|String|btoa|encode\w*|default)\(\s*|env\w*\(\s*["'`]\w+["'`],\s*)/iy;
 const LOGIN_CALL = /(?<=(?:\.auth\(|\.call\(\s*["'`]auth["'`],)(?:[^(){}]{1,200},)?\s*)/iy;
+/** The parts of a URL around an expression that supplies its password. */
+const BEFORE_PASSWORD = /(?<=:\/\/[^\n/@]{0,200}:(?:["'`]\s*\+\s*)?)/y;
+const AFTER_PASSWORD = /(?:\s*\+\s*["'`])?@/y;
 const DEFAULT_KEY = /^(?:dev)?default\b/i;
 const SECRET_GROUP = /(?:secrets|credentials|passwords|api_?keys)$/i;
 
@@ -26,6 +32,8 @@ const MAX_DEPTH = 100;
 
 export interface Owners {
   readonly names: readonly string[];
+  /** The name of the variable or property that the string is compared with. */
+  readonly compared: string | undefined;
   /** Whether the string is joined to something else. */
   readonly isPart: boolean;
 }
@@ -44,18 +52,22 @@ export function findOwners(literal: SyntaxNode, code: string): Owners {
     const { parent } = node;
     if (parent?.name === 'LiteralType') break;
     isPart ||= parent?.name === 'BinaryExpression' && parent.getChild('ArithOp') !== null;
-    if (matchAt(LOGIN_CALL, code, node.from)) names.push('auth');
+    const isInUrl = matchAt(AFTER_PASSWORD, code, node.to) && matchAt(BEFORE_PASSWORD, code, node.from);
+    if (isInUrl || matchAt(LOGIN_CALL, code, node.from)) names.push('password');
     // The colon of `a ? b : c` does not make `b` a name.
     if (parent?.name === 'ConditionalExpression') continue;
     const name = (matchAt(ASSIGNED_TO, code, node.from) ?? matchAt(NAMED_BY_ARGUMENT, code, node.from))?.[1];
     if (name) names.push(name);
   }
-  return { names, isPart };
+  return { names, compared: findCompared(literal, code), isPart };
 }
 
-/** The name of the variable or property that a string is compared with, if any. */
-export const findCompared = (literal: SyntaxNode, code: string): string | undefined =>
-  matchAt(COMPARED_WITH, code, literal.from)?.[1];
+function findCompared({ parent, from }: SyntaxNode, code: string): string | undefined {
+  if (parent?.name !== 'BinaryExpression' || !parent.getChild('CompareOp')) return undefined;
+  const other = (from === parent.from ? parent.lastChild : parent.firstChild)!;
+  // `typeof password` is not a password.
+  return /^(?:UnaryExpression|String)$/.test(other.name) ? undefined : matchAt(LAST_NAME, code, other.to)?.[1];
+}
 
 /** The expression that gets its value from this one. */
 function findOuterValue(node: SyntaxNode, code: string): SyntaxNode | null {
@@ -63,7 +75,8 @@ function findOuterValue(node: SyntaxNode, code: string): SyntaxNode | null {
   if (!parent) return null;
   // An object is only reached from one of the properties below.
   const isObject = node.name === 'ObjectExpression';
-  if (parent.name === 'ArgList') return isObject || matchAt(WRAPPER, code, node.from) ? parent.parent : null;
+  if (parent.name === 'ArgList')
+    return isObject || [WRAPPER, AFTER_SETTING].some((call) => matchAt(call, code, node.from)) ? parent.parent : null;
   // As in `PASSWORD: str({ default: '…' })` and `secrets = { stripe: '…' }`.
   if (parent.name === 'Property') {
     const key = code.slice(parent.from, node.from);

@@ -1,30 +1,38 @@
 import { hasCredential } from '#engine/diagnosis/index.ts';
-import { listAssignments, type Assignment } from '#engine/runtime/index.ts';
+import { isReadByRuntime, listAssignments, type Assignment } from '#engine/runtime/index.ts';
 import { replaceLogins } from '#lib/url-login.ts';
-import type { Cleaned, Placeholders, Removal } from './placeholders.ts';
-import { hasRandomPart, isSecretSetting } from './recognise.ts';
-import { cleanText } from './text.ts';
+import type { Cleaned, Removal } from './placeholders.ts';
+import { isIdName, isSecretSetting } from './recognise.ts';
+import { hasGeneratedPart, UUID } from './shapes.ts';
+import type { TextCleaner } from './text.ts';
 
 const URL_START = /^[\w+.:-]+:\/\//;
 const ACCESS_PARAMETER = /(?<=[?&;,](?:key|sig|signature|password)=)[^&#;,]+/gi;
 
-/** Drops the comments of a settings file and the settings that `code` never mentions, and replaces the secrets. */
-export function cleanSettings(source: string, code: string, placeholders: Placeholders): Cleaned {
-  const assignments = listAssignments(source);
+/** Returns a test of whether a program's code mentions a setting, or the runtime reads it. */
+export function findUsedSettings(code: string): (name: string) => boolean {
   const words = new Set(code.match(/\w+/g));
+  return (name) => isReadByRuntime(name) || (/\W/.test(name) ? code.includes(name) : words.has(name));
+}
+
+/** Drops the comments of a settings file and its unused settings, and replaces the secrets. */
+export function cleanSettings(source: string, isUsed: (name: string) => boolean, cleaner: TextCleaner): Cleaned {
+  const assignments = listAssignments(source);
   const removals: Removal[] = [];
   const lines = assignments.flatMap((assignment) => {
     const { name, text } = assignment;
-    if (!(/\W/.test(name) ? code.includes(name) : words.has(name))) {
+    // What is dropped is searched too, because the code may repeat its secrets.
+    const value = cleanAssignment(assignment, cleaner);
+    if (!isUsed(name)) {
       // Lines of an unquoted key can end in `=`, which makes them look like settings.
-      removals.push(hasRandomPart(name) ? { kind: 'comment' } : { kind: 'unused', name });
+      removals.push(hasGeneratedPart(name) ? { kind: 'comment' } : { kind: 'unused', name });
       return [];
     }
-    const value = cleanAssignment(assignment, placeholders);
     if (value === assignment.value) return text;
     removals.push({ kind: 'value', name });
     return `${name}=${quote(value)}`;
   });
+  for (const comment of source.match(/^[\t ]*#.*/gm) ?? []) cleaner.string(comment);
   if (countVisible(source) > countVisible(assignments.map(({ text }) => text).join('')))
     removals.push({ kind: 'comment' });
   return { source: removals.length > 0 ? lines.map((line) => `${line}\n`).join('') : source, removals };
@@ -37,34 +45,34 @@ function quote(value: string): string {
   return mark ? mark + value + mark : value;
 }
 
-function cleanAssignment({ name, value, cutOff }: Assignment, placeholders: Placeholders): string {
+function cleanAssignment({ name, value, cutOff }: Assignment, cleaner: TextCleaner): string {
   // A `#` in a password ends the value before its `@`, which would hide the login.
   const isCutLogin = cutOff.includes('@') && !value.includes('@') && replaceLogins(value + cutOff) !== value + cutOff;
-  return cleanValue(name, isCutLogin ? value + cutOff : value, placeholders);
+  return cleanValue(name, isCutLogin ? value + cutOff : value, cleaner);
 }
 
-function cleanValue(name: string, value: string, placeholders: Placeholders): string {
-  const replace = (secret: string): string => placeholders.replace(secret, name);
-  const json = cleanJson(name, value, placeholders);
+function cleanValue(name: string, value: string, cleaner: TextCleaner): string {
+  const replace = (secret: string): string => cleaner.placeholders.replace(secret, { kind: 'value', name });
+  const json = cleanJson(name, value, cleaner);
   if (json !== undefined) return json;
+  if (isIdName(name)) cleaner.keepId(value);
+  // This also finds the password inside a value that is then replaced whole.
+  const { source } = cleaner.string(value);
   if (isSecretSetting(name, value) || value.includes('PRIVATE KEY')) return replace(value);
   // A URL must stay valid, so only its secret parts are replaced.
-  if (URL_START.test(value))
-    return cleanText(value, placeholders)
-      .source.replaceAll(ACCESS_PARAMETER, replace)
-      .replaceAll(/[\w+%-]{16,}/g, (part) => (hasRandomPart(part) ? replace(part) : part));
-  const hasLogin = /^[^\s:@]*:\S+@[\w(]/.test(value);
-  return hasLogin || hasCredential(value) || hasRandomPart(value) ? replace(value) : value;
+  if (URL_START.test(value)) return source.replaceAll(ACCESS_PARAMETER, replace).replaceAll(UUID, replace);
+  if (/^[^\s:@]*:\S+@[\w(]/.test(value) || hasCredential(value)) return replace(value);
+  return hasGeneratedPart(value) && !isIdName(name) ? replace(value) : source;
 }
 
 /** Cleans each string in a JSON object or array, so that the code can still parse it. Returns undefined for other text. */
-function cleanJson(name: string, text: string, placeholders: Placeholders): string | undefined {
+function cleanJson(name: string, text: string, cleaner: TextCleaner): string | undefined {
   if (!/^\s*[[{]/.test(text)) return undefined;
   let isChanged = false;
   try {
     const cleaned: unknown = JSON.parse(text, (key, value: unknown) => {
       if (typeof value === 'object' || typeof value === 'boolean') return value;
-      const result = cleanValue(isSecretSetting(name, String(value)) ? name : key, String(value), placeholders);
+      const result = cleanValue(isSecretSetting(name, String(value)) ? name : key, String(value), cleaner);
       if (result === String(value)) return value;
       isChanged = true;
       return result;
