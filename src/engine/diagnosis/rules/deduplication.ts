@@ -28,7 +28,7 @@ export function droppedAdds({ now, activity }: ObservedQueue): Finding | undefin
   return {
     severity: heldFor >= LONG_HOLD && count >= 3 && !isUsualGap ? 'warning' : 'note',
     isAside: heldFor < LONG_HOLD && isUsualGap,
-    title: `Deduplication is dropping new jobs, because job ${jobCode(job.id)} holds their id.`,
+    title: `Deduplication ${job.missing && ttl === -1 ? 'may still be' : 'is'} dropping new jobs, because job ${jobCode(job.id)} holds their id.`,
     value: `The last ${count} adds were dropped`,
     jobs: [job],
     evidence: [
@@ -49,8 +49,14 @@ function findHold(job: Job, ttl: number | undefined, now: number): { remaining: 
       remaining: ttl,
       reason: `Its \`ttl\` has ${duration(ttl)} left, and applies even after the job has finished.`,
     };
-  if (job.missing || job.finishedOn)
-    return { remaining: Infinity, reason: 'The job is no longer pending, but its deduplication key never expires.' };
+  if (job.missing)
+    return {
+      remaining: Infinity,
+      reason:
+        'The job no longer exists, but its deduplication key has no expiry. BullMQ 6.3.7 and later release the id on the next add, whereas older versions keep dropping jobs until you remove the key.',
+    };
+  if (job.finishedOn)
+    return { remaining: Infinity, reason: 'The job has finished, but its deduplication key never expires.' };
   const remaining = dueTime(job) - now;
   return remaining > 0
     ? { remaining, reason: `It is delayed for another ${duration(remaining)}, and keeps the id until it finishes.` }

@@ -205,12 +205,17 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq, version }) => {
       expect(verdicts(later(snapshot))).toEqual(['warning: deduplicated-adds']);
     });
 
-    test('leads if the key outlives a job that was deleted by hand', async () => {
+    test('says which versions release the id of a job that was deleted by hand', async () => {
       await work();
       await add(5, { delay: MINUTE, deduplication: { id: EMAIL } });
       await real.call('DEL', 'bull:mail:delayed', 'bull:mail:1');
       const [lead] = diagnose(later(await until())).diagnoses;
-      expect(lead.evidence.join(' ')).toContain('never expires');
+      expect(lead.title).toContain('may still be dropping');
+      expect(lead.evidence.join(' ')).toContain('BullMQ 6.3.7 and later release the id on the next add');
+      await add(1, { delay: MINUTE, deduplication: { id: EMAIL } });
+      const isReleased = !version.startsWith('5');
+      expect(await queue.getDelayedCount()).toBe(isReleased ? 1 : 0);
+      expect(diagnose(later(await until())).diagnoses[0].id === 'deduplicated-adds').toBe(!isReleased);
     });
 
     test('is found from debounced events alone, which older versions emit', async () => {
