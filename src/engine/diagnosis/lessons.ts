@@ -18,6 +18,8 @@ export const LESSONS = {
   leftovers: '/field-notes/orphaned-keys/',
   starvation: '/production/starvation/#low-priority-jobs-wait-for-hours',
   dueTime: '/r4-01/score-is-the-fire-time/',
+  overdue: '/r4-01/sweep-on-the-workers-path/#why-overdue-jobs-stay-delayed',
+  promotedOrder: '/r4-01/sweep-on-the-workers-path/#being-due-doesnt-reserve-a-place-in-the-queue',
   priorityScore: '/r4-03/packing-two-keys/',
   runOrder: '/r4-03/zpopmin/',
   schedulers: '/r4-02/',

@@ -1,5 +1,6 @@
 /** Works out what a queue has been doing from a snapshot’s sample of events. */
-import { cumsum, max, mean } from 'd3-array';
+import { cumsum, max, mean, min } from 'd3-array';
+import { toBytes } from '#engine/redis/index.ts';
 import { MINUTE } from '#lib/time.ts';
 import type { Snapshot, SnapshotJob } from '../snapshot/schema.ts';
 import { countEvents, decodeEvents, filterEvents, FINISHES, STARTS, type QueueEvent } from './events.ts';
@@ -38,6 +39,11 @@ export function deriveActivity(snapshot: Snapshot, queue: QueueFacts, toJob: (jo
     history,
     recent: snapshot.recent,
     starts,
+    lateStarts: (snapshot.lateStarts ?? []).map(({ id, runBefore, ...start }) => ({
+      ...start,
+      id: toBytes(id),
+      runBefore: runBefore && { ...runBefore, id: toBytes(runBefore.id) },
+    })),
     lastStart,
     lastFinish,
     outcomes: outcomesOf(starts, keys.delayed.jobs, hasAllOutcomes ? history : undefined),
@@ -45,6 +51,7 @@ export function deriveActivity(snapshot: Snapshot, queue: QueueFacts, toJob: (jo
     trend: history && trendOf(history, queue.ready, now - latest(readyTimes) > longestWait / 2),
     longestRun: max([events.longestRun, ...runs], (run) => run),
     meanRun: events.meanRun ?? mean(runs),
+    typicalRun: min([events.meanRun, runs.toSorted((a, b) => a - b)[(runs.length - 1) >> 1]], (run) => run),
     duplicate: duplicate && { at: duplicate.at, job: toJob(duplicate.job) },
     deduplicated: deduplicated && { ...deduplicated, job: toJob(deduplicated.job) },
     priorities: snapshot.priorities.map((tier) => ({ ...tier, job: toJob(tier.job) })),

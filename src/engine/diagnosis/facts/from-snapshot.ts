@@ -1,9 +1,11 @@
+import { min } from 'd3-array';
 import { SECOND } from '#lib/time.ts';
 import { toBytes } from '#engine/redis/index.ts';
 import type { Snapshot, SnapshotJob } from '../snapshot/schema.ts';
 import { deriveActivity, queuedBy } from './activity.ts';
 import { dueTime, isLocked, latest, pendingJobs } from './jobs.ts';
 import type { Facts, Job, KeyFacts, ObservedQueue, QueueFacts, Scheduler } from './types.ts';
+import { inferPromotion, promotedJobReadyAt } from './waits.ts';
 
 export function factsFromSnapshot(snapshot: Snapshot): Facts & { readonly queue: ObservedQueue } {
   const { meta, events, hasMeta, stalledCheckTtl = -2, limiterCount, limiterTtl = 0, dueCount = 0 } = snapshot;
@@ -12,6 +14,7 @@ export function factsFromSnapshot(snapshot: Snapshot): Facts & { readonly queue:
 
   const toJob = (job: SnapshotJob): Job => ({
     ...job,
+    promotion: job.promotion ?? inferPromotion(job, snapshot),
     id: toBytes(job.id),
     score: job.score === undefined ? undefined : toScore(job.score),
     attempts: job.atm,
@@ -44,7 +47,7 @@ export function factsFromSnapshot(snapshot: Snapshot): Facts & { readonly queue:
       meaning: 'prioritized',
     },
     delayed: {
-      ...toKey('delayed', (job) => ({ ...job, readyAt: latest([dueTime(job), queuedBy(job, events)]) })),
+      ...toKey('delayed', (job) => ({ ...job, promotion: undefined, readyAt: dueSince(job, events) })),
       meaning: 'delayed',
     },
     'waiting-children': toKey('waiting-children'),
@@ -84,10 +87,17 @@ function toScore(text: string): number {
 
 /** When a ready job began to wait. `timestamp` alone would overstate the wait of a promoted, retried or parent job. */
 function readySince(job: SnapshotJob, { events }: Snapshot): number | undefined {
+  if (job.promotion) return promotedJobReadyAt(job.promotion);
   const bound = queuedBy(job, events);
   const wasRequeued = job.processedOn !== undefined || job.atm || job.isParent;
   if (job.timestamp === undefined || wasRequeued || (job.delay && job.queuedAt)) return bound;
   return Math.min(bound ?? Infinity, job.timestamp + (job.delay ?? 0));
+}
+
+/** When a job in `delayed` began to wait. It can be added with a due time that has already passed. */
+function dueSince(job: Job, events: Snapshot['events']): number {
+  const delayedAt = job.queuedAt ?? min([events.oldest, job.processedOn ?? job.timestamp], (time) => time);
+  return latest([dueTime(job), delayedAt]);
 }
 
 function toScheduler(

@@ -1,7 +1,7 @@
 /** What any input shows. `undefined` means unknown, times are in Unix ms, and durations are in ms. */
 import type { ScoreMeaning } from '#engine/queue/index.ts';
 import type { ServerFacts } from '../parse/messages/server-facts.ts';
-import type { Snapshot } from '../snapshot/schema.ts';
+import type { Promotion, Snapshot } from '../snapshot/schema.ts';
 import type { QueueEvent } from './events.ts';
 
 type Unknown<Fields> = { readonly [Name in keyof Fields]?: Fields[Name] | undefined };
@@ -25,6 +25,8 @@ export interface Job extends Unknown<{
   stalls: number;
   /** Its latest `waiting` or `delayed` event. */
   queuedAt: number;
+  /** Set if that event moved it out of `delayed`. */
+  promotion: Promotion;
   /** When a worker could first have taken it, at the latest. */
   readyAt: number;
   /** -2 means that there is no lock. */
@@ -96,6 +98,8 @@ export interface Start {
   readonly ended?: { readonly at: number; readonly outcome: 'completed' | 'failed' | 'requeued' } | undefined;
 }
 
+export type LateStart = NonNullable<Snapshot['lateStarts']>[number];
+
 /** What the queue has been doing. -Infinity means never. */
 export interface Activity extends Unknown<{
   /** The sampled events, newest first. Version 1 snapshots don’t list them. */
@@ -105,6 +109,8 @@ export interface Activity extends Unknown<{
   /** The longest and the mean duration of recent successful attempts. */
   longestRun: number;
   meanRun: number;
+  /** Like the mean, but one long job doesn’t raise it. */
+  typicalRun: number;
   recent: NonNullable<Snapshot['recent']>;
   duplicate: { readonly at: number; readonly job: Job };
   deduplicated: Omit<NonNullable<Snapshot['deduplicated']>, 'job'> & { readonly job: Job };
@@ -112,6 +118,8 @@ export interface Activity extends Unknown<{
   readonly events: Snapshot['events'];
   /** Newest first. */
   readonly starts: readonly Start[];
+  /** Delayed jobs that are known to have waited for over 10 seconds, newest first. */
+  readonly lateStarts: readonly LateStart[];
   readonly lastStart: number;
   readonly lastFinish: number;
   /** How recent attempts ended, newest first: `completed`, `failed`, or if retried, `requeued` or `recovered`. */

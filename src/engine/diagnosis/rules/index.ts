@@ -2,6 +2,7 @@ import * as active from './active-jobs.ts';
 import { droppedAdds } from './deduplication.ts';
 import { earlierFailures, failing, manyAttempts, postponed } from './failures.ts';
 import * as jobs from './jobs.ts';
+import { startedLate } from './late-starts.ts';
 import * as limits from './limits.ts';
 import * as lookup from './lookup.ts';
 import { explainMessages } from './messages.ts';
@@ -93,7 +94,8 @@ export const RULES: readonly Rule[] = [
   { id: 'deduplicated-adds', check: ofActivity(droppedAdds), signs: ['throughput'] },
   { id: 'starved', check: ofActivity(starved), signs: ['waits'], explains: WAITING },
   { id: 'overtaken', check: ofActivity(overtaken), signs: ['waits'], explains: WAITING },
-  { id: 'backlog', check: ofActivity(backlog), signs: ['waits'], explains: WAITING },
+  { id: 'backlog', check: ofActivity(backlog), signs: ['waits'], explains: [...WAITING, 'started-late'] },
+  { id: 'started-late', check: ofActivity(startedLate), signs: ['waits'] },
   { id: 'several-schedules', check: ofQueue(schedulers.severalSchedules) },
   { id: 'due-times', check: ofQueue(checkDueTimes), signs: ['dueTimes'] },
   { id: 'scores', check: ofQueue(checkOtherScores) },

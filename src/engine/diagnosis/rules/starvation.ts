@@ -19,7 +19,7 @@ export function starved(queue: ObservedQueue): Finding | undefined {
   if (!tiers[0]) return undefined;
   const { job, count, ahead, overtakers } = tiers[0];
   const waited = now - job.readyAt!;
-  const severity = rateOvertaking(waited, queue);
+  const severity = rateOvertaking(job, queue);
   return {
     severity,
     title: `Jobs with priority ${job.priority} ${severity === 'problem' ? 'are being' : 'may be getting'} starved.`,
@@ -47,7 +47,7 @@ export function overtaken(queue: ObservedQueue): Finding | undefined {
   if (overtakers.length < MIN_OVERTAKERS) return undefined;
   const waited = queue.now - job.readyAt!;
   return {
-    severity: rateOvertaking(waited, queue),
+    severity: rateOvertaking(job, queue),
     title: 'Newer jobs keep overtaking older ones in `wait`.',
     jobs: [job],
     evidence: [
@@ -59,8 +59,12 @@ export function overtaken(queue: ObservedQueue): Finding | undefined {
   };
 }
 
+/** An overdue job has been waiting since its due time, but nothing could overtake it until it was promoted. */
+const inLineSince = ({ promotion, readyAt }: Job): number => promotion?.at ?? readyAt!;
+
 /** A batch of urgent jobs that is draining will let the others through in the end. */
-function rateOvertaking(waited: number, queue: ObservedQueue): Finding['severity'] {
+function rateOvertaking(job: Job, queue: ObservedQueue): Finding['severity'] {
+  const waited = queue.now - inLineSince(job);
   const { trend, longestRun = 0 } = queue.activity;
   if (trend !== 'shrinking' && waited >= Math.max(HARMFUL_WAIT, 10 * longestRun)) return 'problem';
   return isLongWait(queue, waited) && (trend !== 'shrinking' || waited >= HARMFUL_WAIT) ? 'warning' : 'note';
@@ -80,11 +84,11 @@ function isServed(job: Job, queue: ObservedQueue): boolean {
 
 /** The jobs that became ready after this one, but started first. Empty unless it has waited a while. */
 function overtakersOf(job: Job, queue: ObservedQueue): Job[] {
-  if (queue.now - job.readyAt! < PROMPT_WAIT || isPrompt(queue)) return [];
+  if (queue.now - inLineSince(job) < PROMPT_WAIT || isPrompt(queue)) return [];
   return startedAfter(job, queue).filter(({ id, timestamp, delay = 0, queuedAt }) => {
     const arrival = timestamp === undefined ? queuedAt : timestamp + delay;
     // A job removed on completion may leave only its id as evidence.
     if (arrival === undefined) return !job.delay && !job.processedOn && Number(id) > Number(job.id);
-    return arrival > job.readyAt! + SAME_SCRIPT && (queuedAt ?? Infinity) > (job.queuedAt ?? 0);
+    return arrival > inLineSince(job) + SAME_SCRIPT && (queuedAt ?? Infinity) > (job.queuedAt ?? 0);
   });
 }

@@ -5,6 +5,7 @@ import { findBlockers } from '../facts/blockers.ts';
 import { countStreak, filterEvents } from '../facts/events.ts';
 import { dueTime, latest, readyJobs } from '../facts/jobs.ts';
 import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
+import { waitOf } from '../facts/waits.ts';
 import { duration, jobsAre, names } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
 import {
@@ -50,7 +51,7 @@ export function noWorker(queue: QueueFacts): Finding | undefined {
         ...common,
       ],
       fix: `${START_WORKER} If so, compare its clock with the server’s.`,
-      lesson: '/r4-01/sweep-on-the-workers-path/#why-overdue-jobs-stay-delayed',
+      lesson: LESSONS.overdue,
     };
   }
   return {
@@ -84,7 +85,9 @@ function rateInactivity(queue: QueueFacts): Finding['severity'] | undefined {
   if (!hasRecentWorker && (ready > 0 || stuckFor >= REACTION_TIME)) return 'problem';
   // Code that polls for jobs leaves regular gaps, in which jobs wait about as long as earlier ones did.
   if (stuckFor >= REACTION_TIME && stuckFor <= (events.longestGap ?? 0) && longestWait < LONG_WAIT) {
-    const usualWait = latest(starts.map(({ at, job }) => at - (job.queuedAt ?? at)));
+    const usualWait = latest(
+      starts.map((start) => (start.job.queuedAt ? waitOf(start, { ...queue, activity })?.least : 0)),
+    );
     return longestWait <= Math.max(PROMPT_WAIT, 1.5 * usualWait) ? 'note' : 'warning';
   }
   if (stuckFor > LONGEST_BLOCK + REACTION_TIME) return 'problem';

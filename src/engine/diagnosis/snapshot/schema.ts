@@ -18,6 +18,15 @@ function luaArray<Item>(item: v.GenericSchema<unknown, Item>): v.GenericSchema<u
   );
 }
 
+/** A job’s move from `delayed` to `wait` or `prioritized`, or the arrival there of a scheduler’s run that was already due. */
+const promotion = v.object({
+  at: number,
+  /** From the job’s latest `delayed` event, if that was sampled. It is never earlier than that event. */
+  dueAt: optionalNumber,
+  /** The last start of any job before the promotion. That worker would have promoted this job if it had been due. */
+  sweptAt: optionalNumber,
+});
+
 const job = v.object({
   id: v.string(),
   score: v.optional(score),
@@ -29,6 +38,8 @@ const job = v.object({
   delay: optionalNumber,
   /** Its latest `waiting` or `delayed` event, if that was sampled. */
   queuedAt: optionalNumber,
+  /** Set if that event was a promotion. Missing from any snapshot that has no `lateStarts`. */
+  promotion: v.optional(promotion),
   processedOn: optionalNumber,
   finishedOn: optionalNumber,
   /** Attempts made. */
@@ -133,6 +144,20 @@ const currentSchema = v.object({
       ended: v.optional(v.object({ at: number, outcome: v.picklist(['completed', 'failed', 'requeued']) })),
     }),
   ),
+  /**
+   * The latest 20 starts of delayed jobs that are known to have waited for over 10 seconds, newest first. `runBefore` is
+   * the last job to finish before the promotion. Earlier versions of the script leave this list out.
+   */
+  lateStarts: v.optional(
+    luaArray(
+      v.object({
+        id: v.string(),
+        at: number,
+        promotion,
+        runBefore: v.optional(v.object({ id: v.string(), from: number, to: number })),
+      }),
+    ),
+  ),
   /** Fields of INFO. Missing, like the databases that hold keys, if INFO was refused. */
   info: v.optional(v.pipe(v.record(v.string(), v.unknown()), v.transform(parseServerFields))),
   databases: v.optional(luaArray(count)),
@@ -166,6 +191,7 @@ export const snapshotSchema: v.GenericSchema<unknown, Snapshot> = v.pipe(
 );
 
 export type Snapshot = v.InferOutput<typeof currentSchema>;
+export type Promotion = v.InferOutput<typeof promotion>;
 export type SnapshotJob = v.InferOutput<typeof job>;
 
 /** Writes a snapshot on one line, in the form that the script returns. */

@@ -1,7 +1,7 @@
 -- queue-snapshot: describes one BullMQ queue. It writes nothing and returns no job data.
 local queue = KEYS[1]:sub(1, -6) -- KEYS[1] is prefix:name:meta
 local out = {version = 2, queue = queue, errors = {}}
-local queuedAt, promotedAt, progressAt = {}, {}, {}
+local queuedAt, promotedAt, progressAt, promotions = {}, {}, {}, {}
 
 -- Records a refused command and carries on.
 local function call(command, ...)
@@ -32,7 +32,8 @@ local function readJob(id, score)
     read("HMGET", id, "timestamp", "priority", "processedOn", "finishedOn", "atm", "stc", "opts",
       "attemptsMade", "stalledCounter") or {}) -- The last two are from Bull and older BullMQ.
   return {
-    id = id, score = asText(score), priority = decimal(priority), queuedAt = queuedAt[id],
+    id = id, score = asText(score), priority = decimal(priority),
+    queuedAt = queuedAt[id], promotion = promotions[id],
     timestamp = decimal(timestamp), processedOn = decimal(processedOn), finishedOn = decimal(finishedOn),
     atm = decimal(atm) or decimal(oldAtm), stc = decimal(stc) or decimal(oldStc),
     delay = number(options and options:gsub("backoff.:%b{}", ""), "[{,].delay.:([1-9][%d.e+]*)"),
@@ -119,23 +120,25 @@ local function noteDrop(name, id, at, deduplicationId)
   if not deduplicationId then rescheduled = name == "delayed" and id end
 end
 
-local cursor, pageSize, total, bytes = "+", 5, 0, 0
+local cursor, pageSize, total, bytes, log = "+", 5, 0, 0, {}
 while true do
   local page = read("XREVRANGE", "events", cursor, "-", "COUNT", pageSize) or {}
   for _, entry in ipairs(page) do
-    local values, name, id, dueAt, deduplicationId = entry[2], "", "", nil, nil
+    local values, name, id, dueAt, prev, deduplicationId = entry[2], "", "", nil, nil, nil
     for i = 2, #values, 2 do
       local field, value = values[i - 1], values[i]
       bytes = bytes + #value
       if field == "event" then name = value
       elseif field == "jobId" then id = value
+      elseif field == "prev" then prev = value
       elseif field == "deduplicationId" or field == "debounceId" then deduplicationId = value
-      elseif field == "delay" then dueAt = number(value, "^%d+$") end
+      elseif field == "delay" then dueAt = number(value, "^(%d+)%.?%d*$") end -- BullMQ 4 adds a fraction.
     end
     local at = tonumber(entry[1]:match("%d+"))
     noteEvent(name, id, at, dueAt)
     if not addedAt then noteDrop(name, id, at, deduplicationId) end
     total = total + 1
+    log[total] = {name, id, at, dueAt, prev}
     events.truncated = total % 5 == 0 and (total == 1000 or bytes > 250000 or finished >= 100)
     if events.truncated then break end
   end
@@ -145,6 +148,31 @@ while true do
   -- Larger pages are faster, but an event can hold a return value of any size.
   pageSize = bytes / total < 250 and math.min(total, 40) or 5
 end
+
+-- The same events, oldest first. Only a worker promotes a job, so the wait begins at its due time.
+local dueTimes, startedAt, runBefore, lateStarts, sweptAt, lastRun = {}, {}, {}, {}, nil, nil
+for i = total, 1, -1 do
+  local name, id, at, dueAt, prev = unpack(log[i], 1, 5)
+  if name == "delayed" then
+    dueTimes[id], promotions[id] = dueAt and math.max(dueAt, at), nil
+  elseif name == "waiting" then
+    promotions[id] = prev == "delayed" and {at = at, dueAt = dueTimes[id], sweptAt = sweptAt} or nil
+    -- A scheduled run that is already due skips the delayed set.
+    if not prev and not startedAt[id] and id:find("^repeat:") then promotions[id] = {at = at, dueAt = at} end
+    runBefore[id] = lastRun
+  elseif name == "active" then
+    local promotion = promotions[id]
+    if promotion and at - math.min(promotion.dueAt or at, promotion.at) > 10000 then
+      table.insert(lateStarts, 1, {id = id, at = at, promotion = promotion, runBefore = runBefore[id]})
+      lateStarts[21] = nil
+    end
+    sweptAt, startedAt[id] = at, at
+  elseif name == "completed" or name == "failed" then
+    lastRun = startedAt[id] and {id = id, from = startedAt[id], to = at}
+  end
+end
+out.lateStarts = lateStarts
+
 for _, start in ipairs(starts) do start.job = readJob(start.job) end
 out.events, out.starts, out.history = events, starts, table.concat(history)
 if dropped then

@@ -6,10 +6,12 @@ import { countEvents, filterEvents, FINISHES, STARTS } from '../facts/events.ts'
 import { dueTime, isObserved, latest, readyJobs } from '../facts/jobs.ts';
 import { memoryUse } from '../facts/server.ts';
 import type { Facts, ObservedQueue } from '../facts/types.ts';
+import { waitOf } from '../facts/waits.ts';
 import { duration, jobsAre } from '../format.ts';
 import type { Match } from '../rules/apply.ts';
 import { formatFlow } from '../rules/evidence.ts';
 import { currentOutcomes, haveAllFailed } from '../rules/failures.ts';
+import { findUncertainWait } from '../rules/late-starts.ts';
 import type { Sign } from '../rules/rule.ts';
 import { isLongWait, isPrompt, rateWait, REACTION_TIME } from '../rules/waiting.ts';
 
@@ -80,21 +82,29 @@ const measureWorkers: Measure = ({ server, queue }) => {
 };
 
 const measureWaits = ofRecentWork((queue) => {
-  const { starts, longestWait } = queue.activity;
-  if (queue.runnable > 0) {
-    // The hash of a retried job doesn’t say when it became ready again, and a busy queue’s events cover only seconds.
-    const retried = readyJobs(queue).find(({ queuedAt, processedOn }) => !queuedAt && processedOn);
-    if (retried && isPrompt(queue) && isLongWait(queue, queue.now - retried.processedOn!))
-      return ['unknown', `A retried job has waited for up to ${duration(queue.now - retried.processedOn!)}`];
-    const value = `The oldest job has waited ${duration(longestWait)}`;
-    return [isPrompt(queue) ? 'fine' : isLongWait(queue) ? 'worrying' : 'unknown', value];
-  }
-  const start = starts.find(({ at, job }) => (job.queuedAt ?? at) <= at);
-  if (!start) return ['fine', 'No job is waiting'];
-  const { queuedAt, timestamp = start.at, delay = 0, attempts = 0 } = start.job;
-  const waited = start.at - (queuedAt ?? (attempts > 1 ? start.at : timestamp + delay));
-  return [isLongWait(queue, waited) ? 'unknown' : 'fine', `The latest job waited ${duration(waited)}`];
+  const [state, value] = queue.runnable > 0 ? measureCurrentWait(queue) : measureLatestWait(queue);
+  const uncertain = state === 'worrying' ? undefined : findUncertainWait(queue);
+  if (!uncertain) return [state, value];
+  const bound = uncertain.most < Infinity ? `, so it may have waited up to ${duration(uncertain.most)}` : '';
+  return ['unknown', `A job’s due time is uncertain${bound}`];
 });
+
+function measureCurrentWait(queue: ObservedQueue): Reading {
+  // The hash of a retried job doesn’t say when it became ready again, and a busy queue’s events cover only seconds.
+  const retried = readyJobs(queue).find(({ queuedAt, processedOn }) => !queuedAt && processedOn);
+  if (retried && isPrompt(queue) && isLongWait(queue, queue.now - retried.processedOn!))
+    return ['unknown', `A retried job has waited for up to ${duration(queue.now - retried.processedOn!)}`];
+  const value = `The oldest job has waited ${duration(queue.activity.longestWait)}`;
+  return [isPrompt(queue) ? 'fine' : isLongWait(queue) ? 'worrying' : 'unknown', value];
+}
+
+function measureLatestWait(queue: ObservedQueue): Reading {
+  const [wait] = queue.activity.starts.flatMap((start) => waitOf(start, queue) ?? []);
+  if (!wait) return ['fine', 'No job is waiting'];
+  if (wait.most === Infinity) return ['unknown', 'The snapshot doesn’t show when the latest job was due'];
+  const value = `The latest job waited ${wait.most > wait.least ? 'up to ' : ''}${duration(wait.most)}`;
+  return [isLongWait(queue, wait.most) ? 'unknown' : 'fine', value];
+}
 
 const measureSuccess = ofRecentWork((queue) => {
   const { hasAllOutcomes, events, recent, isBull } = queue.activity;

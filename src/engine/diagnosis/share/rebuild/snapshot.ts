@@ -1,6 +1,6 @@
 import { formatScore, parseDouble, toBytes, toText } from '#engine/redis/index.ts';
 import type { ServerFacts } from '../../parse/messages/server-facts.ts';
-import type { Snapshot, SnapshotJob } from '../../snapshot/schema.ts';
+import type { Promotion, Snapshot, SnapshotJob } from '../../snapshot/schema.ts';
 import type { NumberKind, Policy } from './policy.ts';
 
 const SCRIPT_COMMAND =
@@ -26,6 +26,12 @@ export function rebuildSnapshot(snapshot: Snapshot, policy: Policy): Snapshot {
   const size = (value: number): number => count(value) ?? policy.score(value);
   const score = (value: string, part = ''): string =>
     formatScore(policy.score(parseDouble(value) ?? Number(value), `:${part}`));
+  const areTimes = (...values: number[]): boolean => values.every((value) => time(value) !== undefined);
+  const promotion = ({ at, dueAt, sweptAt }: Promotion): Promotion => ({
+    at,
+    dueAt: time(dueAt),
+    sweptAt: time(sweptAt),
+  });
   const job = (source: SnapshotJob, part?: string): SnapshotJob => ({
     id: text('id', source.id),
     score: source.score && score(source.score, part),
@@ -34,6 +40,7 @@ export function rebuildSnapshot(snapshot: Snapshot, policy: Policy): Snapshot {
     priority: count(source.priority),
     delay: duration(source.delay),
     queuedAt: time(source.queuedAt),
+    promotion: source.promotion && areTimes(source.promotion.at) ? promotion(source.promotion) : undefined,
     processedOn: time(source.processedOn),
     finishedOn: time(source.finishedOn),
     atm: count(source.atm),
@@ -132,6 +139,15 @@ export function rebuildSnapshot(snapshot: Snapshot, policy: Policy): Snapshot {
         at,
         job: job(started),
         ended: ended && { at: ended.at, outcome: ended.outcome },
+      })),
+    lateStarts: snapshot.lateStarts
+      ?.filter((start) => areTimes(start.at, start.promotion.at))
+      .map(({ id, at, promotion: promoted, runBefore: run }) => ({
+        id: text('id', id),
+        at,
+        promotion: promotion(promoted),
+        runBefore:
+          run && areTimes(run.from, run.to) ? { id: text('id', run.id), from: run.from, to: run.to } : undefined,
       })),
     info: snapshot.info && rebuildServerFacts(snapshot.info, policy),
     databases: snapshot.databases?.flatMap((database) => count(database) ?? []),

@@ -17,6 +17,9 @@ const YEAR = 365 * 86_400_000;
 /** A runnable job has waited for 30 s, and for five times as long as a job takes. */
 export const hasLongWait: Effect = (moment) => longestWait(moment) >= Math.max(30_000, 5 * moment.runTime);
 
+/** A delayed job recently started as late as a long wait would make it. */
+export const hasLateStart: Effect = (moment) => worstLateness(moment) >= Math.max(30_000, 5 * moment.runTime);
+
 /** At least five of the last 20 jobs failed on their latest attempt. */
 export const hasFailures: Effect = (moment) => countFailures(moment) >= 5;
 
@@ -66,7 +69,9 @@ export const hasStuckParent: Effect = ({ result: { record }, now }) =>
  * look like the start of a fault, and the gap between the two levels leaves the rules free to choose their thresholds.
  */
 export const isCalm: Effect = (moment) =>
-  longestWait(moment) < Math.max(15_000, 2.5 * moment.runTime) && countFailures(moment) < 2.5;
+  longestWait(moment) < Math.max(15_000, 2.5 * moment.runTime) &&
+  worstLateness(moment) < Math.max(10_000, moment.runTime) &&
+  countFailures(moment) < 2.5;
 
 /** Ten jobs have completed, which is enough to call the traffic steady. */
 export const isWarmedUp: Effect = (moment) =>
@@ -81,8 +86,28 @@ function currentSpans({ result, now }: Moment, state: Span['state']): Span[] {
 }
 
 function longestWait(moment: Moment): number {
-  const runnable = [...currentSpans(moment, 'waiting'), ...currentSpans(moment, 'delayed')];
-  return Math.max(0, ...runnable.map(({ from, dueAt = from }) => moment.now - dueAt));
+  const waits = moment.result.record.jobs.flatMap((job) => {
+    const span = spanAt(job, moment.now);
+    if (span?.state !== 'waiting' && span?.state !== 'delayed') return [];
+    return moment.now - Math.min(span.dueAt ?? span.from, dueBefore(job, span) ?? Infinity);
+  });
+  return Math.max(0, ...waits);
+}
+
+/** The due time of the delay that led to a span of waiting or running, if one did. */
+function dueBefore({ spans }: JobRecord, span: Span): number | undefined {
+  if (span.state === 'delayed') return undefined;
+  return spans.slice(0, spans.indexOf(span)).findLast(({ state }) => state !== 'waiting')?.dueAt;
+}
+
+/** The longest time by which a start in the last 15 minutes missed its job’s due time. */
+function worstLateness({ result, now }: Moment): number {
+  const lateness = result.record.jobs.flatMap((job) =>
+    job.spans
+      .filter(({ state, from }) => state === 'active' && from <= now && now - from <= 900_000)
+      .map((span) => span.from - (dueBefore(job, span) ?? span.from)),
+  );
+  return Math.max(0, ...lateness);
 }
 
 /** The last 20 jobs to end a run, each with the runs that it has ended so far. */

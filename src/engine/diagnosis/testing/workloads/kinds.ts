@@ -227,6 +227,14 @@ export const FAULTY: Kinds = {
     minInterval: 1000,
     when: effects.hasStuckParent,
   }),
+  'slow deploy': (pick) => ({
+    minInterval: 5000,
+    maxInterval: 15_000,
+    traffic: { load: pick(0.02, 0.1) },
+    add: `await add({ delay: ${pick(3000, 60_000)} });`,
+    start: `const worker = start(); await onset(); await worker.close(); await onset(20); start();`,
+    when: effects.hasLateStart,
+  }),
   'deleted job hashes': (pick) => ({
     add: `const { id } = await add({ delay: 10 * interval });
       if (isFaulty() && chance(${pick(0.4, 1)}) && (await redis.del('bull:mail:' + id))) console.log('lost');`,

@@ -1,0 +1,117 @@
+/** The server’s clock dates the events, so these jobs really are late. The tests run at the same time to share the wait. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import * as four from 'bullmq-4';
+import { afterAll, beforeAll, describe, test } from 'vitest';
+import { SECOND } from '#lib/time.ts';
+import { Deployment, direct, until } from '#tests/helpers/deployment.ts';
+import { BULLMQ_VERSIONS } from '#tests/helpers/lived-in-queue.ts';
+import { serialiseSnapshot } from '../snapshot/schema.ts';
+import { diagnoseText } from '../testing/diagnose-text.ts';
+import { takeSnapshot } from '../testing/take-snapshot.ts';
+
+/** Just over the longest wait that is prompt. */
+const GAP = 11.5 * SECOND;
+const VERSIONS = [...BULLMQ_VERSIONS, { version: '4', bullmq: four }];
+
+const app = new Deployment();
+let servers;
+beforeAll(async () => {
+  servers = await app.replicatedPair();
+});
+afterAll(() => app.close());
+
+/** Opens a queue of its own. Its snapshots come from the replica, which also shows that the script writes nothing. */
+function openQueue(bullmq, name) {
+  const connection = direct(servers.primary);
+  const queue = app.own(new bullmq.Queue(name, { connection }), (own) => own.close());
+  const work = (handler = async () => {}) =>
+    app.own(new bullmq.Worker(name, handler, { connection }), (own) => own.close());
+  async function diagnoseAfter(completed) {
+    const snapshot = await until(async () => {
+      const taken = await takeSnapshot(servers.replica, name, 'bull');
+      return taken.keys.completed.count >= completed && taken;
+    });
+    const [{ diagnoses, vitals }] = diagnoseText(
+      serialiseSnapshot({ ...snapshot, now: snapshot.events.newest }),
+    ).subjects;
+    const late = diagnoses.find(({ id }) => id === 'started-late');
+    return { late, sign: vitals.find(({ label }) => label === 'Jobs start promptly') };
+  }
+  return { queue, work, diagnoseAfter, forgetEvents: () => servers.primary.call('DEL', `bull:${name}:events`) };
+}
+
+const remind = (queue, options = {}) => queue.add('remind', {}, { delay: 100, ...options });
+
+const LATE = {
+  'a slow deploy': async ({ queue, work }) => {
+    for (let i = 0; i < 20; i++) await remind(queue);
+    await sleep(GAP);
+    work();
+    return { completed: 20, evidence: 'stayed in `delayed`' };
+  },
+  'one long job': async ({ queue, work }) => {
+    await queue.add('export', {});
+    const isQueued = Promise.withResolvers();
+    work(async ({ name }) => name === 'export' && isQueued.promise.then(() => sleep(GAP)));
+    await until(async () => (await queue.getActiveCount()) === 1);
+    await remind(queue);
+    isQueued.resolve();
+    return { completed: 2, evidence: 'when job `1` finished' };
+  },
+  'a missed scheduled run': async ({ queue, work }) => {
+    const repeat = { pattern: '* * * * * *', limit: 1 };
+    await (queue.upsertJobScheduler?.('tick', repeat) ?? queue.add('tick', {}, { repeat }));
+    await sleep(GAP + SECOND);
+    work();
+    return { completed: 1, evidence: 'Job `repeat:' };
+  },
+};
+
+const POSTPONED = {
+  'changeDelay()': async ({ queue, work }) => {
+    await (await remind(queue)).changeDelay(GAP);
+    work();
+  },
+  'a backoff': async ({ queue, work }) => {
+    await remind(queue, { attempts: 2, backoff: GAP });
+    let runs = 0;
+    work(async () => runs++ === 0 && Promise.reject(new Error('refused')));
+    await until(async () => runs === 1 && (await queue.getDelayedCount()) === 1);
+  },
+  'moveToDelayed()': async ({ queue, work }, { DelayedError }) => {
+    await remind(queue);
+    let runs = 0;
+    work(async (job, token) => {
+      if (runs++ > 0) return;
+      await job.moveToDelayed(Date.now() + GAP, token);
+      throw new DelayedError();
+    });
+    await until(async () => runs === 1 && (await queue.getDelayedCount()) === 1);
+  },
+};
+
+describe.concurrent.each(VERSIONS)('BullMQ $version', ({ bullmq, version }) => {
+  const open = (name) => openQueue(bullmq, `${version} ${name}`);
+
+  test('reports late jobs, but not postponed ones, and says when their events are gone', async ({ expect }) => {
+    const late = Object.entries(LATE).map(async ([name, start]) => {
+      const mail = open(name);
+      const { completed, evidence } = await start(mail);
+      const result = await mail.diagnoseAfter(completed);
+      expect(result.late?.evidence.join(' '), name).toContain(evidence);
+      expect(result.sign.value, name).toMatch(/^A recent job started \d+ s late$/);
+    });
+    const postponed = Object.entries(POSTPONED).flatMap(([name, start]) =>
+      [true, false].map(async (hasEvents) => {
+        const mail = open(`${name} ${hasEvents}`);
+        await start(mail, bullmq);
+        if (!hasEvents) await mail.forgetEvents();
+        const { sign } = await mail.diagnoseAfter(1);
+        expect(sign, name).toMatchObject(
+          hasEvents ? { state: 'fine' } : { state: 'unknown', value: expect.stringContaining('uncertain') },
+        );
+      }),
+    );
+    await Promise.all([...late, ...postponed]);
+  }, 90_000);
+});

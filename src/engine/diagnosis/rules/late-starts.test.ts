@@ -1,0 +1,203 @@
+/** Runs BullMQ on the simulator, so that jobs can be minutes late without any real waiting. */
+import { describe, expect, test } from 'vitest';
+import { MINUTE, SECOND } from '#lib/time.ts';
+import { serialiseSnapshot } from '../snapshot/schema.ts';
+import { diagnoseText } from '../testing/diagnose-text.ts';
+import { shareText } from '../testing/share-text.ts';
+import { simulateSnapshot } from '../testing/simulate-snapshot.ts';
+import { parseSnapshot } from '../testing/take-snapshot.ts';
+
+const worker = (handler = '', options = '') =>
+  `new Worker('mail', async (job, token) => { await sleep(job.data.ms ?? 10); ${handler} }, { connection, ${options} });`;
+const reminders = (count = 20, options = '') =>
+  `for (let i = 0; i < ${count}; i++) await queue.add('remind', {}, { delay: 3000, jobId: 'for-ada-' + i, ${options} });`;
+const SLOW_DEPLOY = `await sleep(75_000); ${worker()}`;
+const FORGET_EVENTS = `await redis.del('bull:mail:events');`;
+
+function read(text) {
+  const [{ diagnoses, vitals }] = diagnoseText(text).subjects;
+  const [lead] = diagnoses;
+  return {
+    ...lead,
+    verdict: `${lead.severity}: ${lead.id}`,
+    evidence: lead.evidence.join(' '),
+    sign: vitals.find(({ label }) => label === 'Jobs start promptly'),
+  };
+}
+const diagnose = async (program, at = 80 * SECOND) => read(await simulateSnapshot(program, at));
+
+describe('jobs that started late', () => {
+  test.each([
+    ['reminders after a slow deploy', reminders()],
+    ['a single reminder', reminders(1)],
+    ['reminders that were removed when they completed', reminders(20, 'removeOnComplete: true')],
+    ['reminders with a priority', reminders(20, 'priority: 5')],
+    [
+      'reminders that 30 prompt jobs followed',
+      `${reminders()} sleep(77_000).then(async () => { for (let i = 0; i < 30; i++) await queue.add('send', {}); });`,
+    ],
+    [
+      'a scheduler’s run',
+      `await queue.upsertJobScheduler('report', { every: 3_600_000, startDate: Date.now() + 3000 });`,
+    ],
+    [
+      'a job that was moved to an earlier time',
+      `await (await queue.add('remind', {}, { delay: 86_400_000 })).changeDelay(3000);`,
+    ],
+  ])('%s are reported after the queue has caught up, without a guess at the cause', async (_, setup) => {
+    const result = await diagnose(setup + SLOW_DEPLOY);
+    expect(result).toMatchObject({
+      verdict: 'warning: started-late',
+      title: expect.stringContaining('1 min 12 s'),
+      sign: { state: 'worrying', value: 'A recent job started 1 min 12 s late' },
+      lesson: '/r4-01/sweep-on-the-workers-path/#why-overdue-jobs-stay-delayed',
+    });
+    expect(result.evidence).toContain('has since caught up');
+    expect(result.evidence).not.toMatch(/finished|paused|deploy/);
+  });
+
+  test.each([1, 20])('a long job is named as the cause when %i reminders waited for it', async (count) => {
+    const program = `await queue.add('export', { ms: 75_000 }, { jobId: 'export' }); ${reminders(count)} ${worker()}`;
+    const { verdict, evidence } = await diagnose(program);
+    expect(verdict).toBe('warning: started-late');
+    expect(evidence).toContain('when job `export` finished, after running for 1 min 15 s');
+  });
+
+  test('the first run of a scheduler, which is never delayed, is reported after later runs were prompt', async () => {
+    const program = `await queue.upsertJobScheduler('report', { every: 5000 }); ${SLOW_DEPLOY}`;
+    expect(await diagnose(program, 91 * SECOND)).toMatchObject({
+      verdict: 'warning: started-late',
+      title: 'A delayed job started 1 min 15 s late.',
+    });
+  });
+
+  test('a pause is named as the cause', async () => {
+    const program = `await queue.pause(); ${reminders()} ${worker()} await sleep(75_000); await queue.resume();`;
+    expect((await diagnose(program)).evidence).toContain('The queue was paused');
+  });
+
+  test('a job that was promoted on time can still be late behind other jobs', async () => {
+    const backlog = `for (let i = 0; i < 30; i++) await queue.add('send', { ms: 1000 });`;
+    const { verdict, evidence } = await diagnose(backlog + reminders(1) + worker(), 35 * SECOND);
+    expect(verdict).toBe('note: started-late');
+    expect(evidence).toContain('joins the back of the line');
+  });
+
+  test('are forgotten once jobs have been starting promptly for a quarter of an hour', async () => {
+    const program = `${reminders(3)} ${SLOW_DEPLOY} setInterval(() => queue.add('send', {}), 60_000);`;
+    expect((await diagnose(program, 10 * MINUTE)).verdict).toBe('warning: started-late');
+    expect((await diagnose(program, 17.5 * MINUTE)).verdict).toBe('healthy: healthy');
+  });
+
+  test('a redacted copy has the same verdict, without the ids', async () => {
+    const program = `await queue.add('export', { ms: 75_000 }, { jobId: 'for-ada' }); ${reminders()} ${worker()}`;
+    const redacted = await shareText(await simulateSnapshot(program, 80 * SECOND), 'paste', true);
+    expect(redacted).not.toContain('for-ada');
+    expect(read(redacted)).toMatchObject({
+      verdict: 'warning: started-late',
+      evidence: expect.stringContaining('finished'),
+    });
+  });
+});
+
+describe('jobs that are still waiting', () => {
+  const SLOW_REMINDERS = `for (let i = 0; i < 5; i++) await queue.add('remind', { ms: 2000 }, { delay: 3000 });`;
+
+  test('have waited since they were due, not since they were promoted', async () => {
+    const [{ diagnoses }] = diagnoseText(await simulateSnapshot(SLOW_REMINDERS + SLOW_DEPLOY, 76.5 * SECOND)).subjects;
+    expect(diagnoses.find(({ id }) => id === 'backlog').evidence).toContain(
+      'The oldest sampled job has waited 1 min 13 s.',
+    );
+  });
+
+  test('have waited since they were due, even if the sampled events are all newer', async () => {
+    const program = `await queue.add('export', { ms: 1e6 }); ${reminders(1)}
+      ${worker()} await sleep(78_000); ${FORGET_EVENTS} await queue.add('later', {}, { delay: 1e6 });`;
+    expect((await diagnose(program)).sign).toMatchObject({ state: 'worrying' });
+  });
+
+  test('aren’t called starved for the time that they spent overdue', async () => {
+    const program = `await queue.add('digest', {}, { delay: 1000, priority: 10 });
+      for (let i = 0; i < 9; i++) await queue.add('remind', { ms: 200 }, { delay: 3000, priority: 1 });
+      await sleep(600_000); ${worker()}`;
+    const [{ diagnoses }] = diagnoseText(await simulateSnapshot(program, 601 * SECOND)).subjects;
+    expect(diagnoses.map(({ id }) => id)).not.toContain('starved');
+    expect(diagnoses[0].severity).toBe('warning');
+  });
+
+  test('are only a note if a polling worker always makes delayed jobs wait that long', async () => {
+    const program = `setInterval(() => queue.add('remind', {}, { delay: 100 }), 5000);
+      const poller = new Worker('mail', null, { connection });
+      await poller.startStalledCheckTimer();
+      setInterval(async () => {
+        for (let job; (job = await poller.getNextJob('t', { block: false })); ) await job.moveToCompleted('', 't', false);
+      }, 30_000);`;
+    const [{ diagnoses }] = diagnoseText(await simulateSnapshot(program, 115 * SECOND)).subjects;
+    expect(diagnoses.map(({ severity }) => severity)).toEqual(['note', 'note']);
+  });
+});
+
+describe('a job that was postponed', () => {
+  const POSTPONED = [
+    ['changeDelay()', `await (await queue.add('remind', {}, { delay: 3000 })).changeDelay(75_000); ${worker()}`],
+    [
+      'moveToDelayed()',
+      reminders(1) +
+        worker(`if (job.attemptsStarted === 1) { await job.moveToDelayed(Date.now() + 72_000, token);
+          throw Object.assign(new Error(), { name: 'DelayedError' }); }`),
+    ],
+    [
+      'a backoff',
+      reminders(1, 'attempts: 2, backoff: 72_000') + worker('if (job.attemptsMade === 0) throw new Error();'),
+    ],
+  ];
+
+  test.each(POSTPONED)('by %s isn’t late', async (_, program) => {
+    expect((await diagnose(program)).sign).toMatchObject({ state: 'fine' });
+  });
+
+  test.each(POSTPONED)('by %s has an unknown wait once its event is gone', async (_, program) => {
+    const { severity, sign } = await diagnose(`${program} await sleep(30_000); ${FORGET_EVENTS}`);
+    expect(sign).toMatchObject({ state: 'unknown', value: expect.stringContaining('uncertain') });
+    expect(['note', 'inconclusive']).toContain(severity);
+  });
+
+  test('is prompt without its event if workers kept asking for jobs until it was promoted', async () => {
+    const program = `${POSTPONED[0][1]} await sleep(30_000); ${FORGET_EVENTS} setInterval(() => queue.add('send', {}), 2000);`;
+    expect((await diagnose(program)).verdict).toBe('healthy: healthy');
+  });
+});
+
+describe('without the event that holds the due time', () => {
+  test('a job that started at the end of its delay is prompt', async () => {
+    const program = `await queue.add('remind', {}, { delay: 75_000 }); ${FORGET_EVENTS} ${worker()}`;
+    expect((await diagnose(program)).verdict).toBe('healthy: healthy');
+  });
+
+  test.each([
+    ['the events were trimmed', reminders() + FORGET_EVENTS],
+    ['the batch is larger than the sample', reminders(300)],
+  ])('jobs may have been late if %s', async (_, setup) => {
+    expect(await diagnose(setup + SLOW_DEPLOY)).toMatchObject({
+      verdict: 'note: started-late',
+      title: expect.stringMatching(/may have started up to 1 min 1\d s late/),
+      sign: { state: 'unknown' },
+    });
+  });
+
+  test.each([20, 300])('%i removed jobs aren’t called prompt', async (count) => {
+    const setup = reminders(count, 'removeOnComplete: true') + FORGET_EVENTS;
+    expect(await diagnose(setup + SLOW_DEPLOY)).toMatchObject({ severity: 'inconclusive', sign: { state: 'unknown' } });
+  });
+
+  test.each(['', 'removeOnComplete: true'])(
+    'a snapshot from the earlier script isn’t called healthy: %s',
+    async (options) => {
+      const snapshot = parseSnapshot(await simulateSnapshot(reminders(20, options) + SLOW_DEPLOY, 80 * SECOND));
+      const older = JSON.parse(
+        JSON.stringify(snapshot, (key, value) => (/^(?:promotion|lateStarts)$/.test(key) ? undefined : value)),
+      );
+      expect(read(serialiseSnapshot(older)).sign.state).toBe('unknown');
+    },
+  );
+});

@@ -1,0 +1,112 @@
+/** Delayed jobs that started late. They are gone from `delayed` by then, so no rule about waiting jobs sees them. */
+import { greatest } from 'd3-array';
+import { MINUTE } from '#lib/time.ts';
+import { quantity } from '#lib/words.ts';
+import { readyJobs } from '../facts/jobs.ts';
+import type { Job, LateStart, ObservedQueue } from '../facts/types.ts';
+import { originalDueTime, promotedJobReadyAt, waitOf } from '../facts/waits.ts';
+import { duration, jobCode } from '../format.ts';
+import { LESSONS } from '../lessons.ts';
+import type { Finding } from './finding.ts';
+import { LONG_WAIT, PROMPT_WAIT, REACTION_TIME } from './waiting.ts';
+
+/** How long before the latest start another one still counts as recent. It spans a deploy and the catching up after it. */
+const RECENT = 15 * MINUTE;
+/** The script lists no more than this many. */
+const MAX_LISTED = 20;
+
+const CHECK_WORKERS =
+  'Check in your logs whether the workers were stopped, paused, rate-limited or busy at that time. During a deploy, start the new workers before you stop the old ones.';
+
+/** The longest wait that is still prompt. The mean run time would excuse the one long job that caused it. */
+const promptWait = ({ activity: { typicalRun = 0 } }: ObservedQueue): number => Math.max(PROMPT_WAIT, 3.5 * typicalRun);
+
+const latenessOf = ({ at, promotion }: LateStart): number => at - promotedJobReadyAt(promotion);
+
+export function startedLate(queue: ObservedQueue): Finding | undefined {
+  const { now, activity } = queue;
+  const late = activity.lateStarts.filter(
+    (start) => start.at >= activity.lastStart - RECENT && latenessOf(start) > promptWait(queue),
+  );
+  const worst = greatest(late, latenessOf);
+  if (!worst) return mayHaveStartedLate(queue);
+  const lateness = `${worst.promotion.dueAt === undefined ? 'at least ' : ''}${duration(latenessOf(worst))}`;
+  const count = late.length === MAX_LISTED ? `At least ${MAX_LISTED} starts` : quantity(late.length, 'start');
+  const { cause, fix, lesson } = explain(worst, queue);
+  return {
+    severity: latenessOf(worst) >= Math.max(LONG_WAIT, 5 * (activity.typicalRun ?? 0)) ? 'warning' : 'note',
+    title:
+      late.length === 1
+        ? `A delayed job started ${lateness} late.`
+        : `Delayed jobs started late, one of them by ${lateness}.`,
+    value: `A recent job started ${lateness} late`,
+    evidence: [
+      `Job ${jobCode(worst.id)} started ${lateness} after its due time, ${duration(now - worst.at)} before the snapshot.`,
+      late.length > 1 && `${count} of delayed jobs were more than ${duration(promptWait(queue))} late.`,
+      cause,
+      queue.runnable === 0 && 'The queue has since caught up.',
+    ],
+    fix,
+    lesson,
+  };
+}
+
+/** Says where the job spent most of its wait, and why if the events show it. */
+function explain(start: LateStart, { activity }: ObservedQueue): { cause: string; fix: string; lesson: string } {
+  const { at, promotion, runBefore } = start;
+  const dueAt = promotedJobReadyAt(promotion);
+  const overdueFor = promotion.at - dueAt;
+  const { paused = -Infinity, resumed = -Infinity } = activity.events;
+  const pausedFor = resumed <= at ? resumed - Math.max(paused, dueAt) : 0;
+  if (pausedFor > (at - dueAt) / 2)
+    return {
+      cause: `The queue was paused, and was resumed ${duration(at - resumed)} before that job started.`,
+      fix: 'Jobs that come due during a pause wait until it ends. If the pause wasn’t planned, find out what called `queue.pause()`.',
+      lesson: LESSONS.paused,
+    };
+  if (overdueFor < at - promotion.at)
+    return {
+      cause: `It was in line for a worker for ${duration(at - promotion.at)}. A job that comes due joins the back of the line.`,
+      fix: 'Check in your logs whether a worker was running at that time, and whether other jobs or a limit held this one back.',
+      lesson: LESSONS.promotedOrder,
+    };
+  const stayed = `It stayed in \`delayed\` for ${duration(overdueFor)} after it was due, because a job is only promoted when a worker asks for its next one.`;
+  const wasBusy =
+    runBefore && promotion.at - runBefore.to <= REACTION_TIME && runBefore.to - runBefore.from >= overdueFor / 2;
+  if (!wasBusy) return { cause: stayed, fix: CHECK_WORKERS, lesson: LESSONS.overdue };
+  return {
+    cause: `${stayed} One did when job ${jobCode(runBefore.id)} finished, after running for ${duration(runBefore.to - runBefore.from)}.`,
+    fix: 'Give long jobs their own queue, or add workers, so that one is free when a delayed job comes due.',
+    lesson: LESSONS.overdue,
+  };
+}
+
+/** A delayed job that is waiting or has just started, and whose due time is too uncertain to call its wait prompt. */
+export function findUncertainWait(queue: ObservedQueue): { job: Job; at: number; most: number } | undefined {
+  const { now, activity } = queue;
+  const recent = activity.starts.filter(({ at }) => at >= activity.lastStart - RECENT);
+  const waits = [...recent, ...readyJobs(queue).map((job) => ({ at: now, job }))].flatMap(({ at, job }) => {
+    const { least = 0, most = 0 } = ((job.promotion || job.delay) && waitOf({ at, job }, queue)) || {};
+    return most > least && most > promptWait(queue) ? { job, at, most } : [];
+  });
+  return greatest(waits, ({ most }) => most);
+}
+
+/** Only a first attempt’s own delay suggests lateness. A retry is later than that by design. */
+function mayHaveStartedLate(queue: ObservedQueue): Finding | undefined {
+  const { job, at, most } = findUncertainWait(queue) ?? {};
+  if (!job?.delay || !job.processedOn || (job.attempts ?? 0) > (job.finishedOn ? 1 : 0)) return undefined;
+  // Any other bound means that the job’s due time was changed.
+  if (most !== at! - originalDueTime(job)!) return undefined;
+  return {
+    severity: 'note',
+    title: `A delayed job may have started up to ${duration(most!)} late.`,
+    value: `A job’s due time is uncertain, so it may have waited up to ${duration(most!)}`,
+    evidence: [
+      `Job ${jobCode(job.id)} started ${duration(most!)} after the delay that it was added with had ended.`,
+      'It was late unless `changeDelay()` or `moveToDelayed()` postponed it. The event that would show this isn’t in the snapshot.',
+    ],
+    fix: CHECK_WORKERS,
+    lesson: LESSONS.overdue,
+  };
+}
