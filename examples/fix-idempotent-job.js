@@ -29,10 +29,14 @@ async function simulateCrash(job) {
 }
 
 // Like a payment API, this records one charge per idempotency key.
+// A new charge is pending, like a bank debit.
 const charges = new Map();
-const isPaid = (id) => [...charges.values()].includes(id);
+const isPaidOrPending = (id) =>
+  [...charges.values()]
+    .filter(({ reference }) => reference === id)
+    .some(({ status }) => status === 'succeeded' || status === 'pending');
 const charge = ({ reference, key = crypto.randomUUID() }) =>
-  charges.set(key, reference);
+  charges.set(key, { reference, status: 'pending' });
 
 for (const withFix of [false, true]) {
   console.log(withFix ? '\nWith the fix:' : 'Without the fix:');
@@ -46,7 +50,7 @@ for (const withFix of [false, true]) {
   const handler = ({ data }) => {
     const { id, declines } = rows[data.id];
     if (!withFix) return charge({ reference: id });
-    if (isPaid(id)) return; // Asks the payment service.
+    if (isPaidOrPending(id)) return; // Asks the payment service.
     return charge({ reference: id, key: `${id}-${declines}` });
   };
 

@@ -19,12 +19,15 @@ const loadPayment = async (id) => rows[id];
 const saveDeclines = async (id, count) => (rows[id].declines = count);
 
 // Like a payment API, this records one charge per idempotency key.
-// Its first reply is lost.
+// A new charge is pending, like a bank debit, and the first reply is lost.
 const charges = new Map();
 let requests = 0;
-const isPaid = async (id) => [...charges.values()].includes(id);
+const isPaidOrPending = async (id) =>
+  [...charges.values()]
+    .filter(({ reference }) => reference === id)
+    .some(({ status }) => status === 'succeeded' || status === 'pending');
 async function charge({ reference, key = crypto.randomUUID() }) {
-  charges.set(key, reference);
+  charges.set(key, { reference, status: 'pending' });
   if (++requests === 1) throw new Error('timed out');
   return { declined: false };
 }
@@ -36,7 +39,7 @@ const completed = new Promise((resolve) => worker.once('completed', resolve));
 // #region shown
 async function handler(job) {
   const { id, declines } = await loadPayment(job.data.id);
-  if (await isPaid(id)) return; // Asks the payment service.
+  if (await isPaidOrPending(id)) return; // Asks the payment service.
 
   const key = `${id}-${declines}`;
   const { declined } = await charge({ reference: id, key });

@@ -1,11 +1,17 @@
 /** The lesson's payment handler, against a mock service that replays its replies and forgets keys after a day. */
 import { UnrecoverableError } from 'bullmq';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { readMarkedExample } from '#course/lesson/code/example-files.ts';
 import { DAY } from '#lib/time.ts';
-import { loadFunction } from '../../helpers/recipe.ts';
+import { loadFunction, runCode } from '../../helpers/recipe.ts';
 
 const SOURCE = readMarkedExample('retry-a-payment')!;
+
+/** The mock service that an example defines: its `charges` and its lookup. */
+function loadLookup(source: string) {
+  const [code] = /^const charges = .+?^const isPaidOrPending = .+?;$/ms.exec(source)!;
+  return runCode(`${code} return { charges, isPaidOrPending };`, {});
+}
 
 /** One order, with a row for its deposit and another for its balance. */
 function openShop(source = SOURCE) {
@@ -15,7 +21,8 @@ function openShop(source = SOURCE) {
     now: 0,
     card: 'valid',
     losesReplies: false,
-    /** The reference of each successful charge. */
+    declines,
+    /** The reference of each charge that wasn't declined. */
     charges: [] as string[],
     pay: (id: string) => handler({ data: { id } }),
   };
@@ -23,7 +30,7 @@ function openShop(source = SOURCE) {
     UnrecoverableError,
     loadPayment: async (id) => ({ id, declines: declines[id] }),
     saveDeclines: async (id, count) => (declines[id] = count),
-    isPaid: async (reference) => shop.charges.includes(reference),
+    isPaidOrPending: async (reference) => shop.charges.includes(reference),
     async charge({ reference, key }) {
       if ((replies.get(key)?.expires ?? 0) <= shop.now) {
         const declined = shop.card !== 'valid';
@@ -74,7 +81,7 @@ test.each([
     follow: crashAndRetryLate,
     charges: ['deposit'],
     needs: 'its lookup',
-    edit: ['await isPaid(id)', 'false'],
+    edit: ['await isPaidOrPending(id)', 'false'],
     otherwise: ['deposit', 'deposit'],
   },
   {
@@ -99,4 +106,24 @@ test.each([
   await follow(edited);
   expect(shop.charges).toEqual(charges);
   expect(edited.charges).toEqual(otherwise);
+});
+
+test('counts a decline once when two runs that overlap both see it', async () => {
+  const shop = openShop();
+  shop.card = 'expired';
+  const declined = { reason: expect.any(UnrecoverableError) };
+  expect(await Promise.allSettled([shop.pay('deposit'), shop.pay('deposit')])).toMatchObject([declined, declined]);
+  expect(shop.declines.deposit).toBe(1);
+});
+
+describe.each(['retry-a-payment', 'fix-idempotent-job'])('the lookup in %s', (example) => {
+  test.each([
+    ['succeeded', true],
+    ['pending', true],
+    ['declined', false],
+  ])('answers a charge whose status is %s with %s, and ignores it for other payments', async (status, expected) => {
+    const { charges, isPaidOrPending } = await loadLookup(readMarkedExample(example)!);
+    charges.set('a forgotten key', { reference: 'deposit', status });
+    expect([await isPaidOrPending('deposit'), await isPaidOrPending('balance')]).toEqual([expected, false]);
+  });
 });

@@ -280,10 +280,14 @@ describe('retrying', () => {
 
 describe('the payment example', () => {
   const source = readFileSync('examples/retry-a-payment.js', 'utf8');
-  const withoutLookup = source.replace(/^.*await isPaid.*\n/m, '');
+  const withoutLookup = source.replace(/^.*await isPaidOrPending.*\n/m, '');
   const withoutEither = withoutLookup.replace('reference: id, key', 'reference: id');
+  const withoutKey = source.replace('reference: id, key', 'reference: id');
+  const ignoringPending = withoutKey.replace(" || status === 'pending'", '');
 
   test.each([
+    ['once without its key, because its lookup counts the pending payment', withoutKey, 1],
+    ['twice without its key if its lookup ignores the pending payment', ignoringPending, 2],
     ['once without its lookup', withoutLookup, 1],
     ['twice without its lookup or its key', withoutEither, 2],
   ])('charges %s', async (_, edited, charges) => {

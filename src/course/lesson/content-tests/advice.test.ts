@@ -31,7 +31,9 @@ test.each([
   ['setGlobalRateLimit()', /setGlobalRateLimit/, /same duration/],
   ['migrating repeatable jobs', /(?:call|with) `removeRepeatableByKey/, /pending job/],
   ['choosing an idempotency key', /\bsend(?:ing)? [^.]*idempotency key\W*(?:\(|\/Show)/, /identifies the payment/],
-  ['building a payment’s key', /an id for each payment/, /only after a decline.*look the payment up/],
+  ['building a payment’s key', /an id for each payment/, /once per declined key.*with its old key and request/],
+  ['looking a payment up', /look the payment up/, /before every charge.*succeeded or is still pending/],
+  ['relying on a unique constraint', /unique constraint/, /the work is a write to your own database/],
   ['tagging a queue’s name', /\b(?:put|add) (?:a|the) .{0,30}tag.*\{mail\}/i, /\{app\}/],
   ['debouncing', /keepLastIfActive/, /5\.56.*5\.72/],
   [
