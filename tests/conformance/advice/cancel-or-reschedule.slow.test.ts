@@ -28,6 +28,29 @@ const handlerSource = (version: string) => `
   };
 `;
 
+/** Reports whether it got a signal, and then works until that is aborted. Without one, it never finishes. */
+const WORK = `
+  const work = (job, token, signal) =>
+    new Promise((resolve) => {
+      signal?.addEventListener('abort', () => resolve('aborted'));
+      job.updateProgress({ hasSignal: signal !== undefined });
+    });
+`;
+
+/** Ways to declare a handler that passes its arguments to `work`, and whether each has three plain parameters. */
+const DECLARATIONS = [
+  ['three parameters', 'work', true],
+  ['two parameters', 'function (job, token) { return work(...arguments); }', false],
+  ['a default for the signal', '(job, token, signal = undefined) => work(job, token, signal)', false],
+  ['a default for the token', "(job, token = '', signal) => work(job, token, signal)", false],
+  ['a wrapper that takes ...args', '(...args) => work(...args)', false],
+  [
+    'a wrapper that takes three parameters',
+    '(job, token, signal) => ((...args) => work(...args))(job, token, signal)',
+    true,
+  ],
+] as const;
+
 describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
   let app: LivedInQueue;
   beforeAll(async () => {
@@ -97,9 +120,9 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
   });
 
   describe.each(['an ordinary', 'a sandboxed'])('cancelJob() with %s handler', (kind) => {
-    let file: string;
+    let folder: string, file: string;
     beforeAll(() => {
-      const folder = mkdtempSync(join(tmpdir(), 'cancel-job-'));
+      folder = mkdtempSync(join(tmpdir(), 'cancel-job-'));
       file = join(folder, 'handler.cjs');
       writeFileSync(file, handlerSource(version));
       return () => rmSync(folder, { recursive: true });
@@ -128,6 +151,40 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
       expect(await app.queue.getJobState('export')).toBe(state);
       expect(await app.queue.getJob('export')).toMatchObject(outcome);
     });
+
+    const isSandboxed = kind === 'a sandboxed';
+    async function startExport(name: string, declaration: string) {
+      const path = join(folder, `${name.replaceAll(/\W+/g, '-')}.cjs`);
+      writeFileSync(path, `${WORK} module.exports = ${declaration};`);
+      await app.dropBacklog();
+      await app.queue.add('export', {}, { jobId: 'export' });
+      const worker = app.startWorker(isSandboxed ? path : require(path));
+      const [, { hasSignal }] = await once(worker, 'progress');
+      return { worker, hasSignal };
+    }
+
+    test.each(DECLARATIONS.filter(([, , hasThree]) => isSandboxed || hasThree))(
+      'aborts the signal with %s',
+      async (name, declaration) => {
+        const { worker, hasSignal } = await startExport(name, declaration);
+        expect(hasSignal).toBe(true);
+        const completed = once(worker, 'completed');
+        expect(worker.cancelJob('export')).toBe(true);
+        expect((await completed)[1]).toBe('aborted');
+      },
+    );
+
+    if (isSandboxed) return;
+
+    test.each(DECLARATIONS.filter(([, , hasThree]) => !hasThree))(
+      'has no signal to abort with %s',
+      async (name, declaration) => {
+        const { worker, hasSignal } = await startExport(name, declaration);
+        expect(hasSignal).toBe(false);
+        expect(worker.cancelJob('export')).toBe(false);
+        expect(await app.queue.getJobState('export')).toBe('active');
+      },
+    );
   });
 
   test('removing a completed job frees its id for a new delayed job', async () => {

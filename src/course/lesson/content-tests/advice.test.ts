@@ -34,6 +34,7 @@ test.each([
   ['building a payment’s key', /an id for each payment/, /once per declined key.*with its old key and request/],
   ['looking a payment up', /look the payment up/, /before every charge.*succeeded or is still pending/],
   ['relying on a unique constraint', /unique constraint/, /the work is a write to your own database/],
+  ['cancelJob()', /cancelJob\(/, /declare all three parameters, without defaults/],
   ['tagging a queue’s name', /\b(?:put|add) (?:a|the) .{0,30}tag.*\{mail\}/i, /\{app\}/],
   ['debouncing', /keepLastIfActive/, /5\.56.*5\.72/],
   [
