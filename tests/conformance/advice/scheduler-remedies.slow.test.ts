@@ -113,6 +113,26 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
       expect(await pendingRuns('sync')).toEqual([`repeat:sync:${FIRST_RUN + DAY}`]);
     });
 
+    test.each(['before', 'after'])('still retries a run that fails %s the scheduler is removed', async (when) => {
+      await upsert({ ...TEMPLATE, opts: { ...TEMPLATE.opts, backoff: HOUR } });
+      setClock(FIRST_RUN);
+      const run = (await takeJob(app.startWorker()))!;
+      const fail = () => run.moveToFailed(new Error('timed out'), 'token', false);
+      if (when === 'before') await fail();
+      expect(await pendingRuns('sync')).toContain(`repeat:sync:${FIRST_RUN + DAY}`);
+      expect(await app.queue.removeJobScheduler('sync')).toBe(true);
+      if (when === 'after') await fail();
+
+      expect(await pendingRuns('sync')).toEqual([run.id]);
+      expect(await run.getState()).toBe('delayed');
+      expect(await runAt(FIRST_RUN + HOUR)).toEqual(['report']);
+      expect(await app.queue.getJob(run.id!)).toMatchObject({ attemptsMade: 2 });
+      expect(await pendingRuns('sync')).toEqual([]);
+      expect(await app.queue.getJobScheduler('sync')).toBeUndefined();
+      for (const source of ['note schedule-wont-go-away', 'lesson r4-02/upsert-no-duplicates'])
+        expect(ADVICE_TEXT.get(source)).toContain('and so can a retry of an earlier one');
+    });
+
     test('keeps its time when it moves to another queue', async () => {
       await recreateScheduler(app.queue, 'sync', {}, app.neighbour);
       expect(await pendingRuns('sync')).toEqual([]);
