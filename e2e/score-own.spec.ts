@@ -119,6 +119,56 @@ test('a formula that replaces the whole line starts from fresh guesses, and the 
   for (const part of confirmed) await expect(part).toBeVisible();
 });
 
+test('undo and redo give each pasted formula its own settings, in the draft and the link too', async ({ page }) => {
+  const texts = ['priority * 1e13 + Date.now()', 'priority * 1e13 - Date.now()', 'level * 1e12 - Date.now()'] as const;
+  async function copyLink(): Promise<string> {
+    await page.getByRole('button', { name: /^Copy link|^Copied/ }).click();
+    return page.evaluate(() => navigator.clipboard.readText());
+  }
+  const links: string[] = [];
+  for (const text of texts) {
+    await page.evaluate((formula) => navigator.clipboard.writeText(formula), text);
+    await fieldOf(page).selectText();
+    await page.keyboard.press('ControlOrMeta+V');
+    await expect(fieldOf(page)).toHaveValue(text);
+    if (text === texts[0]) {
+      await partOf(page, /^lowest priority/).click();
+      await page.getByRole('dialog').getByRole('button', { name: 'Confirm' }).click();
+    }
+    links.push(await copyLink());
+  }
+  for (const [keys, index] of [
+    ['Z', 1],
+    ['Z', 0],
+    ['Shift+Z', 1],
+    ['Shift+Z', 2],
+    ['Z', 1],
+    ['Z', 0],
+    ['Shift+Z', 1],
+  ] as const) {
+    await fieldOf(page).press(`ControlOrMeta+${keys}`);
+    await expect(fieldOf(page)).toHaveValue(texts[index]);
+    await expect(resultOf(page, 'solved')).toBeVisible();
+    expect(await copyLink()).toBe(links[index]);
+  }
+  await page.reload();
+  await expect(resultOf(page, 'solved')).toBeVisible();
+  expect(await copyLink()).toBe(links[1]);
+});
+
+test('guesses that a condition is 0 or 1, except in a released link', async ({ page }) => {
+  const text = '(isPremium ? 0 : 1) * 1e13 + Date.now()';
+  await fieldOf(page).fill(text);
+  await page.reload();
+  await expect(partOf(page, /^0 to 1 for isPremium \(guessed\)$/)).toBeVisible();
+  await expect(resultOf(page, 'solved')).toBeVisible();
+  const released = JSON.stringify({ text, settings: { choices: [] } });
+  const escaped = released.replaceAll(/[^a-z\d]/gi, (character) => `_${character.codePointAt(0)!.toString(16)}`);
+  await page.goto(`/score/#3.your-own.${escaped}._end`);
+  await expect(partOf(page, /^0 to 1,000 for isPremium \(guessed\)$/)).toBeVisible();
+  await expect(resultOf(page, 'failed')).toBeVisible();
+});
+
 test('gives a plain pass only after every guess is confirmed', async ({ page }) => {
   await expect(resultOf(page, 'solved')).toContainText(
     'in the guessed ranges. The order breaks if priority is above 900',

@@ -113,6 +113,9 @@ export async function recordScore(recorder: Recorder): Promise<Entries['score'][
   await page.getByRole('dialog').getByRole('textbox', { name: 'To', exact: true }).fill('1000');
   await page.keyboard.press('Escape');
   await addLink('your-own', 'failed');
+  // This only passes in a format that guesses flags.
+  await field.fill('(isPremium ? 0 : 1) * 1e13 + Date.now()');
+  await addLink('your-own', 'solved');
   // This suggestion only passes in the unit that is saved with it.
   await field.fill('points * 1e10 + (9999999999 - timestamp)');
   await expect(page.locator('[data-score-result]')).toContainText('points', RUN);

@@ -34,8 +34,8 @@ export interface FormulaEdit {
   readonly text: string;
   /** Whether nothing of the old text is left. */
   readonly isWhole: boolean;
-  /** Whether it is the browser's undo or redo. */
-  readonly isUndo: boolean;
+  /** Set if it is the browser's undo or redo. */
+  readonly history?: 'undo' | 'redo' | undefined;
   /** Whether it removes text that the browser can't bring back. */
   readonly needsVersion: boolean;
 }
@@ -111,19 +111,19 @@ export function ScoreCard(props: ScoreCardProps): ReactNode {
   }
 
   function edit({ currentTarget: { value }, nativeEvent }: ChangeEvent<HTMLInputElement>): void {
-    const isUndo = (nativeEvent as InputEvent).inputType?.startsWith('history') ?? false;
+    const { inputType } = nativeEvent as InputEvent;
+    const history = inputType === 'historyUndo' ? 'undo' : inputType === 'historyRedo' ? 'redo' : undefined;
     onChange({
       text: value,
-      isWhole: !isUndo && (wasAllSelected.current || value === ''),
-      isUndo,
+      isWhole: !history && (wasAllSelected.current || value === ''),
+      history,
       needsVersion: false,
     });
   }
 
   /** Applies an edit that the browser doesn't know about, and so can't undo. */
   function apply(next: string, isWhole: boolean, needsVersion: boolean): void {
-    if (next !== text)
-      flushSync(() => onChange({ text: next, isWhole, isUndo: false, needsVersion: needsVersion && text !== '' }));
+    if (next !== text) flushSync(() => onChange({ text: next, isWhole, needsVersion: needsVersion && text !== '' }));
   }
 
   function tap(key: string): void {

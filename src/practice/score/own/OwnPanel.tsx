@@ -7,6 +7,7 @@ import { TextActions } from '../TextActions.tsx';
 import { useFormulaText } from '../use-formula-text.ts';
 import { usePictures } from '../use-pictures.ts';
 import { stageSample } from './check.ts';
+import { EditHistory } from './edit-history.ts';
 import { EXAMPLES, type Example } from './examples.ts';
 import { Coverage, DueTimeWarning, Remedy } from './Findings.tsx';
 import { ConstantField } from './InputFields.tsx';
@@ -16,7 +17,7 @@ import {
   askQuestion,
   chooseInput,
   chooseOrder,
-  listLostUnits,
+  listLostGuesses,
   MAX_VARIABLES,
   NO_SETTINGS,
   type Settings,
@@ -61,8 +62,7 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
   const { playback } = usePictures(
     useMemo(() => ({ fault: undefined, pictures: [{ ...picture, isUncertain }] }), [picture, isUncertain]),
   );
-  /** The formula that was last replaced, whose settings come back if the browser's undo brings back its text. */
-  const replaced = useRef<Saved>(undefined);
+  const [editHistory] = useState(() => new EditHistory());
   const findings = useRef<HTMLDivElement>(null);
   const [editing, setEditing] = useState<{ part: string; link: HTMLElement }>();
   const part = editing?.part;
@@ -77,19 +77,16 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
     const source = writeSaved(next);
     if (!readSaved(source)) return;
     const { store } = stored.draft;
-    const isExample = EXAMPLES.some((one) => writeSaved(toSaved(one)) === stored.text);
+    const isUnchanged = saved && !settings.order && settings.choices.length === 0;
+    const isExample = isUnchanged && EXAMPLES.some((one) => one.title === example && one.text === text);
     if (version && !isExample) stored.replace(source, version);
     else if (saved) stored.edit(source);
     else store.add('Repaired', { ...store.starter, source }, 'Saved your edit.');
   }
 
-  /** Another formula asks another question, so it starts without the settings of the one that it replaces. */
-  function edit({ text: typed, isWhole, isUndo, needsVersion }: FormulaEdit): void {
-    if (isUndo && typed === replaced.current?.text) return save(replaced.current);
-    const isReplaced = isWhole && text.trim() !== '';
-    if (isReplaced) replaced.current = salvaged;
-    const version = isReplaced || needsVersion ? versionTitle(typed) : undefined;
-    save({ text: typed, settings: isWhole ? NO_SETTINGS : settings }, version);
+  function edit(change: FormulaEdit): void {
+    const isKept = (change.isWhole && text.trim() !== '') || change.needsVersion;
+    save(editHistory.follow(salvaged ?? OPENING, change), isKept ? versionTitle(change.text) : undefined);
   }
 
   const changeSettings = (changed: Settings): void => save({ text, settings: changed, example, units });
@@ -111,7 +108,7 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
 
   function applySuggestion(packing: string): void {
     // The suggestion fits the units and ranges that were searched, including an example's.
-    const lost = listLostUnits(settings, question, parseLine(packing) as Line);
+    const lost = listLostGuesses(settings, question, parseLine(packing) as Line);
     replace('Suggested formula', { text: packing, settings, example, units: lost.length > 0 ? lost : undefined });
     // The button that has the focus is about to disappear.
     findings.current!.focus({ preventScroll: true });

@@ -1,5 +1,5 @@
 import { code, list } from '#lib/words.ts';
-import { NotFiniteError, type Values } from '../formula/formula.ts';
+import { NotFiniteError, scoreOf, type Values } from '../formula/formula.ts';
 import type { Line } from '../formula/line.ts';
 import type { Problem } from '../formula/parse.ts';
 import { stagePair } from '../levels/order.ts';
@@ -13,7 +13,7 @@ import { findDoubt, type Doubt } from './doubts.ts';
 import { findFixedTime } from './fixed-time.ts';
 import { hasHiddenKey } from './infer-order.ts';
 import { findPrioritizedDueTime } from './inputs.ts';
-import { findLimits, findOtherUnit, type Limit, type OtherUnit } from './limits.ts';
+import { findLimits, findOtherUnit, listOtherCauses, type Limit, type OtherCause, type OtherUnit } from './limits.ts';
 import { MAX_VARIABLES, type AskedInput, type Question } from './question.ts';
 import { listCommands, namePair } from './reproduce.ts';
 import { toSearch, type Search } from './rescale.ts';
@@ -34,6 +34,7 @@ export interface Failure extends Searched {
   readonly result: 'failed';
   readonly pair: Pair;
   readonly cause: Cause;
+  readonly otherCauses: readonly OtherCause[];
   readonly ageing: Ageing | undefined;
   /** A time that the pair needs to differ, but that may be a constant. */
   readonly fixedTime: AskedInput | undefined;
@@ -46,6 +47,7 @@ export interface Pass extends Searched {
   readonly tried: number;
   /** The times that the formula rounds to a coarser unit. */
   readonly rounded: readonly string[];
+  readonly jointFlags: Search['jointFlags'];
   readonly intFactor: Line['intFactor'];
 }
 
@@ -67,13 +69,13 @@ export function* check(line: Line | Problem, question: Question): Steps<Answer> 
   }
   const filled = fillConstants(line, question.inputs);
   const search = toSearch(filled, question);
-  const { formula, ordering, rounded } = search;
+  const { formula, ordering, rounded, jointFlags } = search;
   const problem = findProblem(ordering);
   if (problem) return { result: 'invalid', problem };
   try {
     const { pair, tried } = yield* searchInSteps(formula, ordering, EFFORT);
     const used = question.inputs.filter(({ name }) => filled.names.includes(name));
-    if (pair && !question.isOrderConfirmed && hasHiddenKey(filled, used, question))
+    if (pair && !question.isOrderConfirmed && (hasHiddenKey(filled, used, question) || isDueToFlags(search, pair)))
       return { result: 'invalid', problem: CHECK_EACH_BRANCH, isQuestion: true };
     const doubt = findDoubt(filled, question.inputs);
     const otherUnit = yield* findOtherUnit(filled, question, !pair, EFFORT);
@@ -81,7 +83,15 @@ export function* check(line: Line | Problem, question: Question): Steps<Answer> 
     const dueTime = findPrioritizedDueTime(used, question.inferred.keys[0]?.name);
     const searched = { ordering, doubt, otherUnit, limits, dueTime };
     if (!pair)
-      return { result: 'solved', ...searched, tried, rounded, intFactor: line.intFactor, picture: stageSample(search) };
+      return {
+        result: 'solved',
+        ...searched,
+        tried,
+        rounded,
+        jointFlags,
+        intFactor: line.intFactor,
+        picture: stageSample(search),
+      };
     const cause = findCause(formula, ordering, pair);
     const ageing = findAgeing(formula, ordering, pair, cause);
     const picture = stagePair(formula, ordering, pair, namePair(ordering), cause);
@@ -92,6 +102,7 @@ export function* check(line: Line | Problem, question: Question): Steps<Answer> 
       picture: ageing ? { ...picture, focus: undefined, overtaker: undefined } : picture,
       pair,
       cause,
+      otherCauses: listOtherCauses(search, limits, cause),
       ageing,
       fixedTime: findFixedTime(filled, question.inputs, pair),
       commands: listCommands(formula, ordering, pair),
@@ -101,6 +112,13 @@ export function* check(line: Line | Problem, question: Question): Steps<Answer> 
     if (error instanceof NotFiniteError) return { result: 'invalid', problem: error.message };
     throw error;
   }
+}
+
+/** Whether joint flags alone invert a pair, as in `a ? 1 : b ? 0 : 2`, whose tiers no list of sort keys describes. */
+function isDueToFlags({ formula, ordering, jointFlags }: Search, { first, second, key }: Pair): boolean {
+  if (!jointFlags.includes(key)) return false;
+  const twin = new Map([...first, ...jointFlags.map((name) => [name, second.get(name)!] as const)]);
+  return (scoreOf(formula, first) - scoreOf(formula, twin)) * (ordering.isHighestFirst ? -1 : 1) > 0;
 }
 
 /** Says why an ordering can't be searched, if it can't. */

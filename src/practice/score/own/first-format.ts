@@ -65,5 +65,5 @@ export function fromFirstFormat(text: string, ordering: Ordering): Saved {
   const example = EXAMPLES.find((one) => one.title === title && one.text === text)?.title;
   const others = variables.map(({ name }) => name).filter((name) => !isKey(name));
   const order = title === undefined ? { keys, isHighestFirst, others, isUnconfirmed: true } : undefined;
-  return { text, settings: { order, choices: chosen === ranges ? [] : choices }, example };
+  return { text, settings: { order, choices: chosen === ranges ? [] : choices, ignoresFlags: true }, example };
 }

@@ -1,5 +1,6 @@
 /** Works out which order a formula seems to be meant for, from how far and which way each variable moves the score. */
-import { compile, listOperations, namesIn, numberTerm, type Formula } from '../formula/formula.ts';
+import { compile, listOperations, namesIn, numberTerm, type Formula, type Values } from '../formula/formula.ts';
+import { listWraps } from '../search/cause.ts';
 import { isRising, type Ordering } from '../search/ordering.ts';
 import { fillConstants } from './constants.ts';
 import { isPoints, listDelays, toFormulaUnit, type Input } from './inputs.ts';
@@ -11,6 +12,8 @@ export type Order = Pick<Ordering, 'keys' | 'isHighestFirst'>;
 /** Stands in for a constant until the reader gives its value. */
 const LARGE = numberTerm('1e13');
 const STEPS = Array.from({ length: 19 }, (_, power) => 10 ** power);
+/** Enough for any formula that can be searched. One with more variables is refused later. */
+const MAX_CASES = 128;
 const CONDITIONAL = new Set(['?:', '&&', '||']);
 
 const valueAt = (input: Input, offset: number): number => toFormulaUnit(input, Math.min(input.min + offset, input.max));
@@ -21,7 +24,7 @@ export function inferOrder(formula: Formula, inputs: readonly Input[]): Order {
   const variables = inputs.filter(({ name }) => filled.names.includes(name));
   const delays = listDelays(variables);
   const weighted = variables
-    .map((input, index) => ({ input, weight: measureWeight(filled, variables, index) }))
+    .map((input, index) => ({ input, weight: findWeight(filled, variables, index) }))
     .filter(({ input }) => !delays.includes(input) && input.min !== input.max)
     .toSorted(
       (a, b) => Math.abs(b.weight) - Math.abs(a.weight) || Number(isRising(a.input)) - Number(isRising(b.input)),
@@ -40,24 +43,48 @@ export function inferOrder(formula: Formula, inputs: readonly Input[]): Order {
   return { keys, isHighestFirst };
 }
 
-/** Whether a key is in a conditional and had no effect in the branch that was sampled, so its direction is arbitrary. */
+/** Whether a key is in a conditional and has no effect in a branch that was sampled, so the order is arbitrary. */
 export function hasHiddenKey(filled: Formula, variables: readonly Input[], { keys }: Order): boolean {
   const conditionals = listOperations(filled.term).filter(({ operator }) => CONDITIONAL.has(operator));
   const names = new Set(conditionals.flatMap(namesIn).filter((name) => keys.some((key) => key.name === name)));
-  return variables.some(({ name }, index) => names.has(name) && measureWeight(filled, variables, index) === 0);
+  return variables.some(({ name, isFlag }, index) => {
+    if (!names.has(name)) return false;
+    const weights = listWeights(filled, variables, index);
+    // The search allows for a flag that another one overrides.
+    return isFlag ? weights.every((weight) => weight === 0) : weights.includes(0);
+  });
+}
+
+/** One flag can override another, so a flag's weight is the largest that it has. */
+function findWeight(filled: Formula, variables: readonly Input[], index: number): number {
+  if (!variables[index]!.isFlag) return measureWeight(filled, variables, index);
+  return listWeights(filled, variables, index).reduce((a, b) => (Math.abs(b) > Math.abs(a) ? b : a));
+}
+
+/** Measures a variable's weight with each combination of the other flags. */
+function listWeights(filled: Formula, variables: readonly Input[], index: number): number[] {
+  let cases = [variables];
+  for (const [other, input] of variables.entries()) {
+    if (input.isFlag && other !== index && cases.length < MAX_CASES)
+      cases = cases.flatMap((inputs) => [inputs, inputs.with(other, { ...input, max: 0 })]);
+  }
+  return cases.map((inputs) => measureWeight(filled, inputs, index));
 }
 
 /** Returns the smallest change that raising one variable makes to the score, or 0 if it makes none. */
 function measureWeight({ term }: Formula, variables: readonly Input[], index: number): number {
-  const evaluate = compile(
-    term,
-    variables.map(({ name }) => name),
-  );
+  const names = variables.map(({ name }) => name);
+  const evaluate = compile(term, names);
+  const toValues = (job: readonly number[]): Values => new Map(names.map((name, at) => [name, job[at]!]));
   const input = variables[index]!;
   const steps = STEPS.filter((step) => step === 1 || step <= toFormulaUnit(input, input.max - input.min));
-  // The median of several starting points ignores one that falls on a wrap or a division by zero.
-  const changes = [0, 1, 2].flatMap((offset) => {
-    const job = variables.map((other) => valueAt(other, other === input ? offset : 1));
+  const offsets = input.isFlag ? [0] : [0, 1, 2];
+  const jobs = offsets.map((offset) => variables.map((other) => valueAt(other, other === input ? offset : 1)));
+  const unwrapped = jobs.filter(
+    (job) => listWraps(term, toValues(job), toValues(job.with(index, job[index]! + 1))).length === 0,
+  );
+  // The median of several starting points ignores one that falls on a jump. With `% 2`, most of them fall on a wrap.
+  const changes = (unwrapped.length === 1 ? unwrapped : jobs).flatMap((job) => {
     const score = evaluate(job);
     const change = steps
       .map((step) => evaluate(job.with(index, job[index]! + step)) - score)

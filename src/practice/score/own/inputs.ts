@@ -10,7 +10,12 @@ export interface Input extends Omit<Variable, 'kind'> {
   readonly kind: Kind;
   /** A constant's value, as it was typed. */
   readonly value?: string | undefined;
+  /** Set if the formula only uses it as a condition, and it ranges from 0 to 1. */
+  readonly isFlag?: boolean | undefined;
 }
+
+export const listFlags = (inputs: readonly Input[]): string[] =>
+  inputs.flatMap(({ name, isFlag }) => (isFlag ? name : []));
 
 // Fixed dates, so that a link gives the same answer whenever it is opened.
 const [START, END] = [Date.UTC(2026, 0), Date.UTC(2040, 0)];

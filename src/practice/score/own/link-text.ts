@@ -24,6 +24,7 @@ function dropUnused(line: Line, settings: Settings, units: Choice[] | undefined)
   const isAsked = (name: string): boolean => inputs.some((input) => input.name === name);
   const { order } = settings;
   return {
+    ...settings,
     order: order && {
       ...order,
       // A new variable takes the position and direction of a key that has gone, so only that key's name can go.

@@ -1,6 +1,7 @@
 /** The question that a formula is checked against: what the reader chose, with guesses for everything else. */
 import type { Formula } from '../formula/formula.ts';
 import { fillConstants } from './constants.ts';
+import { findFlags, NO_FLAGS } from './flags.ts';
 import { inferOrder, type Order } from './infer-order.ts';
 import { findKindInContext, guessInput, isKnownClock, listDelays, type Input } from './inputs.ts';
 
@@ -20,6 +21,8 @@ export interface ChosenOrder extends Order {
 export interface Settings {
   readonly order?: ChosenOrder | undefined;
   readonly choices: readonly Choice[];
+  /** Set for a text that was saved before flags were guessed, so that it opens with the ranges that it had. */
+  readonly ignoresFlags?: boolean | undefined;
 }
 
 export interface AskedInput extends Input {
@@ -41,13 +44,20 @@ export const NO_SETTINGS: Settings = { choices: [] };
 /** Fills in whatever the reader has not set. An example's settings and a suggestion's `units` count as guesses. */
 export function askQuestion(formula: Formula, settings: Settings, example = NO_SETTINGS, units?: Choice[]): Question {
   const filled = fillConstants(formula, settings.choices);
+  const flags = settings.ignoresFlags ? NO_FLAGS : findFlags(formula);
 
   function describe(name: string): AskedInput {
     const [suggested, chosen] = [example, settings].map(({ choices }) => choices.find((one) => one.name === name));
     const isClock = isKnownClock(formula, name);
-    const unit = units?.find((one) => one.name === name)?.kind;
-    const kind = chosen?.kind ?? (isClock ? undefined : (unit ?? findKindInContext(formula, name, filled)));
-    const guess = guessInput(name, kind);
+    const kept = units?.find((one) => one.name === name);
+    const kind = chosen?.kind ?? (isClock ? undefined : (kept?.kind ?? findKindInContext(formula, name, filled)));
+    const named = guessInput(name, kind);
+    const literal = flags.literals.get(name);
+    let guess = kept?.kind === named.kind ? { ...named, ...kept } : named;
+    if (literal && (chosen?.kind ?? 'constant') === 'constant')
+      guess = { ...guessInput(name, 'constant'), value: literal };
+    else if (flags.names.includes(name) && named.kind !== 'constant' && (chosen?.kind ?? 'whole') === 'whole')
+      guess = { name, kind: 'whole', min: 0, max: 1, isFlag: (chosen?.min ?? 0) === 0 && (chosen?.max ?? 1) === 1 };
     const isKindGuessed = chosen?.kind === undefined && !isClock;
     const isRangeGuessed = guess.kind !== 'constant' && chosen?.max === undefined;
     return {
@@ -120,10 +130,11 @@ export function chooseInput(settings: Settings, { name, kind }: Input, change: P
   return { ...settings, choices: [...rest, { ...earlier, ...change, name }] };
 }
 
-/** Lists the guessed units that a suggested formula would lose, because it lacks the number that they came from. */
-export function listLostUnits(settings: Settings, { inputs }: Question, suggested: Formula): Choice[] {
+/** Lists the guessed units and flags that a suggested formula would lose, because it lacks what they came from. */
+export function listLostGuesses(settings: Settings, { inputs }: Question, suggested: Formula): Choice[] {
   const next = askQuestion(suggested, settings).inputs;
-  return inputs
-    .filter(({ name, kind }) => next.some((input) => input.name === name && input.kind !== kind))
-    .map(({ name, kind }) => ({ name, kind }));
+  return inputs.flatMap(({ name, kind, min, max, isFlag }): Choice[] => {
+    if (isFlag) return [{ name, kind, min, max }];
+    return next.some((input) => input.name === name && input.kind !== kind) ? [{ name, kind }] : [];
+  });
 }

@@ -5,7 +5,8 @@
 import { apply, listTerms, numberTerm, replaceTerms, ROUNDINGS, type Formula, type Term } from '../formula/formula.ts';
 import type { TimeUnit } from '../formula/names.ts';
 import { isTime, type Ordering, type SearchUnit, type Variable } from '../search/ordering.ts';
-import type { Input } from './inputs.ts';
+import { compileOutcome, listJointFlags } from './flags.ts';
+import { listFlags, type Input } from './inputs.ts';
 import type { Question } from './question.ts';
 
 export interface Search {
@@ -13,6 +14,8 @@ export interface Search {
   readonly ordering: Ordering;
   /** The times that the formula rounds to a coarser unit. */
   readonly rounded: readonly string[];
+  /** The flags that only count through the result of a conditional that they share. */
+  readonly jointFlags: readonly string[];
 }
 
 /** How many of each unit make a second, as a power of ten. */
@@ -73,7 +76,12 @@ export function toSearch(formula: Formula, { inputs, keys, isHighestFirst }: Que
       const gap = maxGap === undefined ? undefined : Math.ceil(maxGap / size);
       return { ...variable, kind, min: Math.floor(min / size), max: Math.floor(max / size), maxGap: gap };
     });
-  return { formula: { ...formula, term }, ordering: { variables, keys, isHighestFirst }, rounded };
+  const jointFlags = listJointFlags(term, listFlags(inputs));
+  const outcomeOf = compileOutcome(term, jointFlags);
+  const isEquivalent: Ordering['isEquivalent'] = (key, a, b) =>
+    jointFlags.includes(key) && outcomeOf(a) === outcomeOf(b);
+  const ordering = { variables, keys, isHighestFirst, ...(jointFlags.length > 0 && { isEquivalent }) };
+  return { formula: { ...formula, term }, ordering, rounded, jointFlags };
 }
 
 /** Multiplies a variable by a power of ten. It merges with any such factor, so that `t / 1000 * 1000` stays exact. */

@@ -4,6 +4,7 @@ import { parseLine } from '../formula/line.ts';
 import { EXAMPLES } from './examples.ts';
 import { readBound, readGap } from './field-text.ts';
 import { RANGES } from './inputs.ts';
+import { writeLinkText } from './link-text.ts';
 import { askQuestion, chooseInput, chooseOrder, NO_SETTINGS } from './question.ts';
 import { findLinkProblem, readSaved, salvageFormula, writeSaved } from './saved-text.ts';
 
@@ -27,6 +28,26 @@ const SAVED = {
     choices: [PRIORITY, { name: 'WEIGHT', kind: 'constant', value: '1e3' }],
   },
 };
+
+const FLAGGED = '(isPremium ? 0 : 1) * 1e13 + now';
+
+test.each([
+  firstFormat(FLAGGED, [{ name: 'isPremium', kind: 'whole', min: 0, max: 1000 }, NOW], '-isPremium now'),
+  JSON.stringify({ text: FLAGGED, settings: { choices: [] } }),
+])('keeps the range that a released text opened with, even when it is confirmed or shared again (%#)', (released) => {
+  const saved = readSaved(released);
+  const question = open(released);
+  const confirmed = writeSaved({ ...saved, settings: chooseOrder(saved.settings, question, question) });
+  for (const text of [released, confirmed, writeLinkText(saved)])
+    expect(open(text).inputs[0]).toMatchObject({ name: 'isPremium', min: 0, max: 1000, isRangeGuessed: true });
+});
+
+test('guesses a flag in a new draft and its link, and refuses a later format', () => {
+  const saved = { text: FLAGGED, settings: NO_SETTINGS };
+  for (const text of [writeSaved(saved), writeLinkText(saved)])
+    expect(open(text).inputs[0]).toMatchObject({ min: 0, max: 1, isRangeGuessed: true });
+  expect(readSaved(writeSaved(saved).replace('"version":3', '"version":4'))).toBeUndefined();
+});
 
 test('reads back what it writes', () => {
   expect(readSaved(writeSaved(SAVED))).toEqual(SAVED);

@@ -12,7 +12,7 @@ export interface Saved {
   readonly settings: Settings;
   /** The title of the example that this is, until its formula is edited. */
   readonly example?: string | undefined;
-  /** The guessed units that a suggested formula was checked in, until it is edited. */
+  /** The guessed units and flags' ranges that a suggested formula was checked in, until it is edited. */
   readonly units?: Choice[] | undefined;
 }
 
@@ -27,17 +27,24 @@ const rename =
     return { ...rest, [to]: renamed };
   };
 
-export const writeSaved = ({ text, settings, example, units }: Saved): string =>
-  JSON.stringify({ text, settings, example, units }, rename('isDeadline', 'isChosen'));
+/** The first two formats have no number. */
+const VERSION = 3;
 
-/** Reads a saved text in either format. Returns undefined if it is damaged. */
+export function writeSaved({ text, settings: { ignoresFlags, ...settings }, example, units }: Saved): string {
+  const version = ignoresFlags ? undefined : VERSION;
+  return JSON.stringify({ text, settings, example, units, version }, rename('isDeadline', 'isChosen'));
+}
+
+/** Reads a saved text in any format. Returns undefined if it is damaged. */
 export function readSaved(saved: string): Saved | undefined {
   try {
-    const { text, settings, example, units, ordering } = JSON.parse(saved, rename('isChosen', 'isDeadline'));
-    if (typeof text !== 'string') return undefined;
+    const { text, settings, example, units, ordering, version } = JSON.parse(saved, rename('isChosen', 'isDeadline'));
+    if (typeof text !== 'string' || (version !== undefined && version !== VERSION)) return undefined;
     if (isOrdering(ordering)) return fromFirstFormat(text, ordering);
     const areGuessesValid = typeof (example ?? '') === 'string' && isListOf(units ?? [], isChoice);
-    return isSettings(settings) && areGuessesValid ? { text, settings, example, units } : undefined;
+    if (!isSettings(settings) || !areGuessesValid) return undefined;
+    const { order, choices } = settings;
+    return { text, settings: { order, choices, ...(version === undefined && { ignoresFlags: true }) }, example, units };
   } catch {
     return undefined;
   }
@@ -46,7 +53,9 @@ export function readSaved(saved: string): Saved | undefined {
 /** Recovers the formula alone from a damaged text, even one that is cut short. */
 export function salvageFormula(saved: string): Saved | undefined {
   const [, quoted] = /"text"\s*:\s*("(?:[^"\\]|\\.)*")/.exec(saved) ?? [];
-  return quoted === undefined ? undefined : readSaved(`{"text":${quoted},"settings":{"choices":[]}}`);
+  return quoted === undefined
+    ? undefined
+    : readSaved(`{"text":${quoted},"settings":{"choices":[]},"version":${VERSION}}`);
 }
 
 /** Says why a link's text is refused, if it is. */

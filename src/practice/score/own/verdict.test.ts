@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parseLine } from '../formula/line.ts';
 import { finish } from '../search/find-pair.ts';
 import { check } from './check.ts';
-import { askQuestion, chooseInput, chooseOrder, listLostUnits, NO_SETTINGS } from './question.ts';
+import { askQuestion, chooseInput, chooseOrder, listLostGuesses, NO_SETTINGS } from './question.ts';
 import { describeAnswer } from './verdict.ts';
 
 function judge(text, settings = NO_SETTINGS, units = []) {
@@ -160,13 +160,13 @@ test('keeps the unit that a suggested formula was checked in, as a guess', () =>
   const settings = chooseOrder(entered, guessed, guessed);
   const question = askQuestion(line, settings);
   const { text } = finish(check(line, question)).fix;
-  const units = listLostUnits(settings, question, parseLine(text));
+  const units = listLostGuesses(settings, question, parseLine(text));
   expect(units).toEqual([{ name: 'timestamp', kind: 'seconds' }]);
   expect(judge(text, settings, units)).toMatchObject({
     result: 'solved',
     text: expect.stringContaining('if `timestamp` is in milliseconds'),
   });
-  expect(listLostUnits(settings, question, line)).toEqual([]);
+  expect(listLostGuesses(settings, question, line)).toEqual([]);
 });
 
 test('prefers the unit that the reader chose to a suggestion’s', () => {
@@ -181,6 +181,8 @@ test.each([
   'delay === 0 ? now - priority * 1000 : now + delay',
   'priority * 1e13 + (runAt || createdAt)',
   'now - (!delay && priority * 30000)',
+  '(isFree ? priority : 0) * 1e13 + now',
+  '(isNormal ? 1 : isHigh ? 0 : 2) * 1e13 + now',
 ])('asks for each branch of %s on its own, until the order is confirmed', (text) => {
   expect(judge(text)).toMatchObject({
     result: 'invalid',
@@ -194,6 +196,7 @@ test.each([
 
 test.each([
   ['(vip ? 0 : 1) * 1e6 + now', 'failed'],
+  ['(vip ? 0 : 1) * 1e13 + now', 'solved'],
   ['(priority || 5) * 1000 + counter', 'failed'],
   ['(vip ? 0 : 1) * 1e13 + floor(priority / 100) + now', 'failed'],
   ['delay > 0 ? now + delay : now', 'solved'],

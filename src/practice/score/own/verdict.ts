@@ -1,9 +1,10 @@
 /** Describes an answer for the status line, including any conditions on a pass. */
 import { formatDuration } from '#lib/time.ts';
-import { code } from '#lib/words.ts';
+import { code, list } from '#lib/words.ts';
 import type { Status } from '../ScoreCard.tsx';
 import { isRising, variableOf } from '../search/ordering.ts';
 import type { Answer, Failure, Pass } from './check.ts';
+import type { OtherCause } from './limits.ts';
 import { listOthers, type Question } from './question.ts';
 import { namePair } from './reproduce.ts';
 import { isTooFine } from './rescale.ts';
@@ -20,7 +21,14 @@ const SHIFTED_CLOCK = /[.>](?:plus|minus|add|sub)\w*\(([a-z$][^()]*)\)/i;
 
 const join = (...sentences: readonly (string | false | undefined)[]): string => sentences.filter(Boolean).join(' ');
 
-function describeFailure({ picture, cause, ordering, limits, otherUnit, doubt, ageing, fixedTime }: Failure): Status {
+function describeOtherCause({ name, cause, year }: OtherCause): string {
+  const limit = `The limit on ${code(name)}`;
+  if (cause.kind !== 'rounding') return `${limit} has another cause. ${cause.text}`;
+  return `${limit} comes from rounding${year ? ` in ${year}, when` : ', because'} the score has too many digits for a double.`;
+}
+
+function describeFailure(failure: Failure): Status {
+  const { picture, cause, otherCauses, ordering, limits, otherUnit, doubt, ageing, fixedTime } = failure;
   if (fixedTime) {
     return {
       result: 'failed',
@@ -37,7 +45,11 @@ function describeFailure({ picture, cause, ordering, limits, otherUnit, doubt, a
   );
   if (otherUnit) conditions.push(`if ${code(otherUnit.name)} is in ${otherUnit.kind}`);
   const guess =
-    conditions.length > 0 && `That depends on a guess: no wrong pair was found ${conditions.join(', or ')}.`;
+    conditions.length > 0 &&
+    join(
+      `That depends on a guess: no wrong pair was found ${conditions.join(', or ')}.`,
+      ...otherCauses.map(describeOtherCause),
+    );
   if (ageing) {
     // The arithmetic is the same whether or not it was intended, so only the reader can tell.
     return {
@@ -97,7 +109,7 @@ function describeLimits({ limits, otherUnit }: Pass): string | undefined {
   return conditions.length > 0 ? `The order breaks ${conditions.join(', or ')}.` : undefined;
 }
 
-function describeUnchecked({ ordering, rounded }: Pass, question: Question): string[] {
+function describeUnchecked({ ordering, rounded, jointFlags }: Pass, question: Question): string[] {
   const times = question.inputs.flatMap((input) => {
     const name = code(input.name);
     if (rounded.includes(input.name)) {
@@ -117,5 +129,9 @@ function describeUnchecked({ ordering, rounded }: Pass, question: Question): str
     const [, amount] = SHIFTED_CLOCK.exec(name) ?? [];
     return amount ? `That call is treated as one time, so the effect of ${code(amount)} wasn’t checked.` : [];
   });
-  return [...shifted, ...others, ...times];
+  const joint =
+    jointFlags.length > 0
+      ? [`Jobs count as equal in ${list(jointFlags.map(code))} if the conditions give them the same result.`]
+      : [];
+  return [...shifted, ...joint, ...others, ...times];
 }

@@ -2,7 +2,18 @@
 import { formatDuration, MINUTE } from '#lib/time.ts';
 import { code } from '#lib/words.ts';
 import { compareExactly } from '../formula/exact.ts';
-import { compile, listTerms, replaceTerms, scoreOf, type Formula, type Term, type Values } from '../formula/formula.ts';
+import {
+  compile,
+  listOperations,
+  namesIn,
+  replaceTerms,
+  scoreOf,
+  type Formula,
+  type Operation,
+  type Term,
+  type Values,
+} from '../formula/formula.ts';
+import { bisect } from './landmarks.ts';
 import { isTime, toMs, variableOf, type Ordering, type Pair, type Variable } from './ordering.ts';
 
 export interface Cause {
@@ -33,24 +44,32 @@ export function findCause(formula: Formula, ordering: Ordering, { first, second,
   const describeGap = (name: string): string => describeDistance(variableOf(ordering, name), distance(name));
   if (compare(first, second) < 0) return { kind: 'rounding', text: describeRounding(formula, first, second) };
 
+  /** Blames the wraps that a variable passes between the first job and another, if the two are in order without them. */
+  function findWrap(other: Values, name: string): Cause | undefined {
+    const wraps = listWraps(formula.term, first, borrow(first, name, other));
+    if (wraps.length === 0 || compare(first, other, unwrap(formula.term, wraps)) >= 0) return undefined;
+    const where = describeWrap(wraps, variableOf(ordering, name), first.get(name)!, other.get(name)!);
+    return {
+      kind: 'wrap',
+      text: `The \`%\` makes ${code(name)} wrap around${where}, so its part of the score starts again.`,
+    };
+  }
+
   // This job differs from the first only in the key.
   const twin = borrow(first, key, second);
   if (compare(first, twin) < 0) {
     const others = formula.names.filter((name) => name !== key && distance(name) > 0);
     const culprit = others.find((name) => compare(first, borrow(second, name, first)) < 0);
     if (culprit === undefined) return { kind: 'spill', text: `Together, the other variables spill into ${code(key)}.` };
+    const wrap = findWrap(second, culprit);
+    if (wrap) return wrap;
     const verb = compare(first, second) === 0 ? 'cancels out' : 'outweighs';
     const effect = `a gap of ${describeGap(culprit)} ${verb} a step of ${describeGap(key)}`;
     return { kind: 'spill', culprit, text: `${code(culprit)} spills into ${code(key)}: ${effect}.` };
   }
 
-  const wraps = listTerms(formula.term).filter((term) => {
-    if (term.kind !== 'operation' || term.operator !== '%') return false;
-    const cycle = (job: Values): number => Math.trunc(evaluate({ ...term, operator: '/' }, job));
-    return cycle(first) !== cycle(twin);
-  });
-  if (compare(first, twin, unwrap(formula.term, wraps)) < 0)
-    return { kind: 'wrap', text: `The \`%\` makes ${code(key)} wrap around, so its part of the score starts again.` };
+  const wrap = findWrap(twin, key);
+  if (wrap) return wrap;
 
   const [from, to] = [first.get(key)!, second.get(key)!];
   const { min, max } = variableOf(ordering, key);
@@ -74,6 +93,23 @@ function describeRounding(formula: Formula, first: Values, second: Values): stri
   return Math.abs(score) >= 2 ** 53
     ? 'Both scores round to the same number, because a double skips whole numbers beyond 2⁵³.'
     : 'Both scores round to the same number, because a double keeps only about 16 digits.';
+}
+
+const cycleOf = (wrap: Operation, job: Values): number => Math.trunc(evaluate({ ...wrap, operator: '/' }, job));
+
+/** Lists the `a % b` terms that start again between two jobs. */
+export function listWraps(term: Term, a: Values, b: Values): Operation[] {
+  return listOperations(term).filter((part) => part.operator === '%' && cycleOf(part, a) !== cycleOf(part, b));
+}
+
+/** Gives the value between `a` and `b` at which a wrap happens, unless it is a time or depends on another variable. */
+function describeWrap(wraps: readonly Operation[], variable: Variable, a: number, b: number): string {
+  if (isTime(variable) || wraps.some((wrap) => namesIn(wrap).length > 1)) return '';
+  const jobAt = (value: number): Values => new Map([[variable.name, value]]);
+  const low = Math.min(a, b);
+  const hasWrapped = (value: number): boolean =>
+    wraps.some((wrap) => cycleOf(wrap, jobAt(value)) !== cycleOf(wrap, jobAt(low)));
+  return ` at ${format(bisect(low, Math.max(a, b), hasWrapped))}`;
 }
 
 /** Replaces each of the given `a % b` terms with `a`. */

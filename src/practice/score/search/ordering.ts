@@ -25,6 +25,8 @@ export interface Ordering {
   /** Up to three of the variables, the most significant first. */
   readonly keys: readonly { readonly name: string; readonly isDescending: boolean }[];
   readonly isHighestFirst: boolean;
+  /** Whether two jobs that differ in a key count as equal in it, in which case they aren't compared. */
+  readonly isEquivalent?: ((key: string, a: Values, b: Values) => boolean) | undefined;
 }
 
 /** Two jobs whose scores tie, or put them in the wrong order. */

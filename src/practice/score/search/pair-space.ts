@@ -33,6 +33,7 @@ export class PairSpace {
   tried = 0;
   readonly #evaluate: Evaluator;
   readonly #sign: number;
+  readonly #isEquivalent: Ordering['isEquivalent'];
 
   constructor({ term }: Formula, ordering: Ordering) {
     const { variables, keys, isHighestFirst } = ordering;
@@ -46,6 +47,7 @@ export class PairSpace {
     });
     this.#evaluate = compile(term, names);
     this.#sign = isHighestFirst ? -1 : 1;
+    this.#isEquivalent = ordering.isEquivalent;
   }
 
   toValues(job: Job): Values {
@@ -79,6 +81,6 @@ export class PairSpace {
       if (rises && age * (b - a) < 0) return false;
       if (rises) age ||= b - a;
     }
-    return true;
+    return !this.#isEquivalent?.(this.axes[key]!.name, this.toValues(first), this.toValues(second));
   }
 }
