@@ -222,6 +222,18 @@ test('the ZPOPMIN figure fills the button that its prompt asks for, and keeps it
   await expect(filled).toHaveText('Pop one job');
 });
 
+test('the ZPOPMIN challenge takes the reader’s own urgent job, and not a busy day’s', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/');
+  const challenge = figure.locator('[data-goal="in-between"]');
+  for (const name of ['Pop one job', 'Pop one job', 'Pop one job', 'Busy day']) await press(name)(figure);
+  await expect(figure.locator('.card-prompt:visible')).toContainText('The rush is over');
+  await press('Add urgent')(figure);
+  await expect(challenge).not.toHaveAttribute('data-reached');
+  await press('Pop one job')(figure);
+  await expect(challenge).toHaveAttribute('data-reached');
+});
+
 test('the clock shows the tick of a challenge that is completed first, and then asks for Play', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const figure = await openFigure(page, 'clock', '/r4/');

@@ -12,6 +12,6 @@ export const gestures: readonly Gesture[] = [
   press('Add a job'),
 ];
 
-export const goals = { hole: '1.remove-survey.add', tie: '1.fill.add.add' };
+export const goals = { hole: '1.add.remove-report.add', tie: '1.fill.add.add' };
 
 export const crowded = ['.add'.repeat(9), `.fill${'.add'.repeat(8)}`];

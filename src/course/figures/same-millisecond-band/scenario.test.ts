@@ -100,8 +100,14 @@ test('a pile of ties always includes the newest job', () => {
 });
 
 test('a slot counts as skipped only when a job is added above it', () => {
-  const links = ['1.remove-survey.add', '1.add.remove-survey', '1.remove-backup.add', '1.fill.add.add'];
+  const links = ['1.add.remove-survey.add', '1.add.remove-survey', '1.add.remove-welcome.add', '1.fill.add.add'];
   expect(links.map((link) => frameAfter(link).state.hasSkipped)).toEqual([true, false, false, false]);
+});
+
+test('“Fill it up” doesn’t stand in for either of the adds that the challenge to leave a hole asks for', () => {
+  const [{ isReached }] = sameMillisecondBand.goals;
+  const links = ['1.alone.fill.remove-report.add', '1.alone.add.remove-report.fill', '1.fill.add.remove-report.add'];
+  expect(links.map((link) => isReached(frameAfter(link)))).toEqual([false, false, true]);
 });
 
 test.each(['1', '1.add', '1.remove-report', '1.fill', '1.fill.add.add'])(
@@ -116,10 +122,10 @@ test.each([
   ['1', true],
   ['1.alone', true],
   ['1.alone.fill.add.add', true],
-  ['1.alone.fill.remove-report', true],
   ['1.alone.remove-report', false],
   ['1.alone.remove-report.fill', false],
   ['1.alone.remove-report.fill.add.add', false],
+  ['1.alone.fill.remove-report', false],
   [`1.alone${NAMES.map((name) => `.remove-${name}.add`).join('')}`, false],
 ])('the challenge to leave a hole asks for a reset only if obeying it would fail after %s', (link, isPossible) => {
   const [{ isReached, needsReset }] = sameMillisecondBand.goals;

@@ -9,7 +9,9 @@ export interface BandState {
   readonly added: number;
   /** How many of those were there before the reader added any. */
   readonly given: number;
-  /** Whether a job has been added while a lower slot was free. */
+  /** Whether the reader has removed a job after adding one. The jobs of “Fill it up” don't count as added. */
+  readonly hasAddedAndRemoved?: true;
+  /** Whether they have then added a job while a lower slot was free. */
   readonly hasSkipped: boolean;
 }
 
@@ -68,7 +70,8 @@ function add({ state, send, prepare }: ActionContext<BandState>): Result<BandSta
   const free =
     slotOf(score) === 0 ? 'because no other job has this due time' : 'one above the highest in use, so it runs last';
   const why = ties === 0 ? free : `the last one. It ties with ${count(ties, 'job')}, so Redis sorts them by name`;
-  const hasSkipped = state.hasSkipped || Number(prepare('ZCOUNT', MAIL.delayed, BAND.min, `(${score}`)) < slotOf(score);
+  const isAboveGap = Number(prepare('ZCOUNT', MAIL.delayed, BAND.min, `(${score}`)) < slotOf(score);
+  const hasSkipped = state.hasSkipped || (isAboveGap && state.hasAddedAndRemoved === true);
   return {
     state: { ...state, added: state.added + 1, hasSkipped },
     sentence: `${code(id)} gets tie-breaker ${slotOf(score)}, ${why}.`,
@@ -94,7 +97,10 @@ function remove({ state, send, prepare }: ActionContext<BandState>, id: string):
   let next = 'The other jobs keep their tie-breakers.';
   if (!highest) next = 'No jobs are left, so the next job gets tie-breaker 0.';
   else if (highest.score === BAND.max) next = 'The last tie-breaker is still taken, so the next job will tie.';
-  return { state, sentence: `${code(id)} is gone. ${next}` };
+  return {
+    state: state.added > state.given ? { ...state, hasAddedAndRemoved: true } : state,
+    sentence: `${code(id)} is gone. ${next}`,
+  };
 }
 
 /** How jobs due in the same millisecond share its 4096 scores. */
@@ -120,10 +126,11 @@ export const sameMillisecondBand: Scenario<BandState, BandActions> = {
       name: 'hole',
       text: 'Add a job, remove the first, and add another.',
       isReached: ({ state }) => state.hasSkipped,
-      needsReset({ keys }) {
+      needsReset({ state, keys }) {
         const [first] = keys.sortedSet(MAIL.delayed);
-        // A numbered job can't be removed, which only matters if there is no gap before it yet.
-        return !first || (slotOf(first.score) === 0 && !NAMES.includes(first.member));
+        if (!first) return true;
+        // A numbered job can't be removed, which only matters if the reader has yet to leave a gap before it.
+        return !NAMES.includes(first.member) && !(state.hasAddedAndRemoved && slotOf(first.score) > 0);
       },
     },
     {

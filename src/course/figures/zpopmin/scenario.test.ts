@@ -93,10 +93,44 @@ test.each(['1.busy.pop', '1.busy._pause-3.pop', '1.pop.again.pop', '1.pop.pop.po
   },
 );
 
-test.each(['1', '1.add-2', '1.add-3', '1.add-1', '1.add-1.add-1.pop', '1.busy', '1.busy.add-1'])(
-  'after %s, the challenge asks for a fresh start unless following it completes it',
-  (link) => {
-    const [{ isReached, needsReset }] = zpopmin.goals;
-    expect(needsReset(after(link))).toBe(!isReached(after(`${link}.pop.pop.pop.add-1.pop`)));
-  },
-);
+const [challenge] = zpopmin.goals;
+
+test.each([
+  '1',
+  '1.pop',
+  '1.pop.pop',
+  '1.pop.pop.pop.pop',
+  '1.add-2',
+  '1.add-3',
+  '1.add-1',
+  '1.add-1.add-1.pop',
+  '1.busy',
+  '1.busy._pause-2',
+  '1.busy.add-1',
+  '1.pop.pop.pop.busy',
+  '1.pop.pop.pop.add-1.again',
+])('after %s, following the challenge completes it with the last pop', (link) => {
+  expect(challenge.needsReset(after(link))).toBe(false);
+  expect(challenge.isReached(after(`${link}.pop.pop.pop.add-1`))).toBe(false);
+  expect(challenge.isReached(after(`${link}.pop.pop.pop.add-1.pop`))).toBe(true);
+});
+
+test.each([
+  ['a busy day adds the urgent job', '1.pop.pop.pop.busy'],
+  ['the reader pops a busy day’s urgent job', '1.pop.pop.pop.busy._pause-0.pop'],
+  ['the reader empties the set after a busy day', '1.pop.pop.pop.busy.pop.pop'],
+  ['a busy day makes the first pops', '1.busy.add-1.pop'],
+  ['a busy day makes the last pop', '1.pop.pop.pop.add-1.busy'],
+  ['a busy day has taken the reader’s urgent job', '1.pop.pop.pop.add-1.busy.pop'],
+  ['a busy day has started again', '1.pop.pop.pop.pop.pop.busy.add-1.pop'],
+  ['the new job is not urgent', '1.pop.pop.pop.add-2.pop.pop'],
+  ['the urgent job comes too soon', '1.pop.pop.add-1.pop.pop.pop'],
+  ['the figure has started again', '1.pop.pop.pop.again.add-1.pop'],
+])('the challenge is not complete when %s', (_, link) => {
+  expect(challenge.isReached(after(link))).toBe(false);
+});
+
+test('the challenge asks for a fresh start only when there is nothing to pop', () => {
+  const links = [0, 1, 2, 3, 4, 5].map((pops) => `1${'.pop'.repeat(pops)}`);
+  expect(links.filter((link) => challenge.needsReset(after(link)))).toEqual([links.at(-1)]);
+});

@@ -15,6 +15,8 @@ export interface ZpopminState {
   readonly hasBeenBusy?: true;
   /** Set by the reader's own pop, until a new job overtakes an older one. */
   readonly isStepping?: boolean | undefined;
+  /** How many of the challenge's presses the reader has made, in order. */
+  readonly presses: number;
 }
 
 export type ZpopminActions = {
@@ -30,6 +32,9 @@ const INITIAL_COUNT = Object.keys(INITIAL_JOBS).length;
 /** The job that urgent jobs keep waiting. */
 export const STARVED = 'digest';
 
+/** What the challenge asks for. Other presses may come in between, because it can appear after any number of pops. */
+const CHALLENGE = ['pop', 'pop', 'pop', 'urgent', 'pop'] as const;
+
 const BUSY_ROUNDS = 5;
 /** How long each add and each pop is shown, in ms. The first round is slow enough to read. */
 const PACE = { first: 1700, later: 680 };
@@ -40,12 +45,15 @@ const nameOf = (arrival: number): string => `job-${arrival}`;
 export const listNewcomers = ({ added }: ZpopminState): string[] =>
   Array.from({ length: added - INITIAL_COUNT }, (_, index) => nameOf(INITIAL_COUNT + index + 1));
 
+const countPress = (state: ZpopminState, press: (typeof CHALLENGE)[number]): ZpopminState =>
+  CHALLENGE[state.presses] === press ? { ...state, presses: state.presses + 1 } : state;
+
 function start({ prepare, send }: ActionContext<unknown>): Result<ZpopminState> {
   prepare('DEL', MAIL.prioritized, MAIL.active, MAIL.pc);
   for (const [id, tier] of Object.entries(INITIAL_JOBS)) addPrioritized(prepare, MAIL, { id, tier });
   const [head] = scoredMembers(send('ZRANGE', MAIL.prioritized, 0, 0, 'WITHSCORES'));
   return {
-    state: { added: INITIAL_COUNT, popped: [] },
+    state: { added: INITIAL_COUNT, popped: [], presses: 0 },
     sentence: `${code(head!.member)} has the smallest score, so it is the head.`,
   };
 }
@@ -87,6 +95,8 @@ function playBusyDay(context: ActionContext<ZpopminState>): Result<ZpopminState>
     ({ state } = start(context));
     moment({ state, sentence: 'The day starts again with the original five jobs.', ms: PACE.first });
   }
+  // The rush takes the reader's urgent job, so they need another one to pop.
+  if (state.presses === CHALLENGE.length - 1) state = { ...state, presses: state.presses - 1 };
   const sentence = `While urgent jobs arrive as fast as the worker pops them, ${code(STARVED)} never runs.`;
   for (let round = 1; round <= BUSY_ROUNDS; round += 1) {
     const [ms, caption] = round === 1 ? [PACE.first, {}] : [PACE.later, { sentence }];
@@ -106,8 +116,15 @@ export const zpopmin: Scenario<ZpopminState, ZpopminActions> = {
   watch: () => [MAIL.prioritized, MAIL.active, MAIL.pc],
   start,
   actions: {
-    pop: { params: [], run: (context) => pop({ ...context, state: { ...context.state, isStepping: true } }) },
-    add: { params: [whole(1, 3)], run: add },
+    pop: {
+      params: [],
+      run: (context) => pop({ ...context, state: { ...countPress(context.state, 'pop'), isStepping: true } }),
+    },
+    add: {
+      params: [whole(1, 3)],
+      run: (context, priority) =>
+        add(priority === 1 ? { ...context, state: countPress(context.state, 'urgent') } : context, priority),
+    },
     again: { params: [], run: start },
     busy: { params: [], continuesOnRepeat: true, run: playBusyDay },
   },
@@ -115,14 +132,8 @@ export const zpopmin: Scenario<ZpopminState, ZpopminActions> = {
     {
       name: 'in-between',
       text: 'Pop three jobs, add an urgent one, and pop again.',
-      isReached({ keys }) {
-        const newestFirst = keys.list(MAIL.active);
-        return newestFirst.indexOf('invoice') - newestFirst.indexOf('receipt') > 1;
-      },
-      // Three pops must be enough to reach `invoice`.
-      needsReset: ({ keys }) =>
-        keys.list(MAIL.active).includes('receipt') ||
-        keys.sortedSet(MAIL.prioritized).findIndex(({ member }) => member === 'invoice') > 2,
+      isReached: ({ state }) => state.presses === CHALLENGE.length,
+      needsReset: ({ keys }) => keys.sortedSet(MAIL.prioritized).length === 0,
     },
   ],
 };
