@@ -94,6 +94,53 @@ test('an opened file is checked through all steps, measured and downloaded', asy
   expect((await download).suggestedFilename()).toBe('queue.mjs');
 });
 
+const STALE_NOTE = 'Your code has changed since this check. Check it again.';
+
+test('a pass goes when the code changes and returns when the change is undone, and its credit stays', async ({
+  page,
+}) => {
+  const result = page.getByRole('region', { name: 'Result' });
+  await page.goto('/build/');
+  await open(page, solution('run-later'));
+  await expect(editorOf(page)).toContainText('zrangebyscore');
+  await press(page, 'Check');
+  await expect(result).toContainText('Step 1 passes.', { timeout: 30_000 });
+
+  await editorOf(page).press('}');
+  await expect(result.getByRole('status')).toHaveText(STALE_NOTE);
+  await expect(result.getByRole('img', { name: 'Passed:' })).toHaveCount(0);
+  await expect(result.getByRole('button', { name: /^Next/ })).toHaveCount(0);
+  await expect(result.getByRole('figure', { name: /^Your queue at work/ })).toHaveCount(0);
+  await expect(page.getByRole('button', { name: /^Run later ?, passed/ })).toBeVisible();
+  await expectNoAxeViolations(page);
+
+  await editorOf(page).press('ControlOrMeta+z');
+  await expect(result).toContainText('Step 1 passes.');
+});
+
+test('after a check of all the steps, changed code keeps only the failure and the credit', async ({ page }) => {
+  test.slow();
+  const result = page.getByRole('region', { name: 'Result' });
+  const credited = page.getByRole('navigation', { name: 'Steps' }).getByRole('button', { name: /passed$/ });
+  await page.goto('/build/');
+  await open(page, solution('run-later'));
+  await expect(editorOf(page)).toContainText('zrangebyscore');
+  await press(page, 'Check all steps');
+  await expect(result).toContainText('Both workers got invoice.', { timeout: 30_000 });
+
+  await open(page, solution('crashes'));
+  await expect(result).toContainText(/Check it again.*your earlier code:.*Both workers got invoice/);
+  await expect(result.getByRole('img', { name: 'Passed:' })).toHaveCount(0);
+  await expect(credited).toHaveCount(1);
+  await press(page, 'Check all steps');
+  await expect(result).toContainText('All 6 steps pass', { timeout: 60_000 });
+
+  await type(page, 'export {');
+  await expect(result.getByRole('status')).toHaveText(STALE_NOTE);
+  await expect(result.getByRole('button', { name: 'See what you built' })).toHaveCount(0);
+  await expect(credited).toHaveCount(6);
+});
+
 test('a failure inside a script opens that script, and the editor colours its Lua', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/build/');

@@ -44,7 +44,7 @@ export function BuildQueue({ stills, children }: BuildQueueProps): ReactNode {
   const [playhead, setPlayhead] = useState<LineMark>();
   const [isOpening, setOpening] = useState(false);
   const { file, store } = draft;
-  const isStale = run.input?.file.source !== file.source;
+  const isStale = run.input !== undefined && run.input.file.source !== file.source && run.state !== 'running';
   const fault = run.result?.failure?.mark;
 
   async function check(which: 'step' | 'all'): Promise<void> {
@@ -65,19 +65,21 @@ export function BuildQueue({ stills, children }: BuildQueueProps): ReactNode {
 
   // Another step's result would be misread as this one's.
   const isForThisStep = run.input?.lastStep === current || run.state === 'running' || isAllSteps(run, current);
-  const hasPassed = isForThisStep && !isStale && run.result !== undefined && !run.result.failure;
-  const { failure, stepsPassed } = run.result ?? {};
+  // A pass says nothing about changed code, but what went wrong is still useful while the reader is fixing it.
+  const isWithdrawn = isStale && !run.result?.failure;
+  const shown: CheckRun = isForThisStep ? { ...run, ...(isWithdrawn && NO_OUTCOME) } : { ...run, ...NO_RUN };
+  const { failure, stepsPassed } = shown.result ?? {};
+  const hasPassed = shown.result !== undefined && !failure;
   // A file that cannot be loaded has nothing to play.
   const playedStep = failure ? failure.replay && failure.step : stepsPassed;
-  const hasFailed = isForThisStep && (failure !== undefined || run.state === 'error');
-  const scene =
-    isForThisStep && playedStep ? (
-      <ReaderScene file={run.input!.file} step={playedStep} replay={failure?.replay} />
-    ) : (
-      <div hidden={hasFailed} style={{ [`--still-${current}`]: 'block' }}>
-        {stills}
-      </div>
-    );
+  const hasFailed = failure !== undefined || shown.errors.length > 0;
+  const scene = playedStep ? (
+    <ReaderScene file={run.input!.file} step={playedStep} replay={failure?.replay} />
+  ) : (
+    <div hidden={hasFailed} style={{ [`--still-${current}`]: 'block' }}>
+      {stills}
+    </div>
+  );
   return (
     <div className="build not-content" data-steps-passed={isStale ? undefined : countStepsPassed(run)}>
       <div className="build-nav">
@@ -106,12 +108,7 @@ export function BuildQueue({ stills, children }: BuildQueueProps): ReactNode {
             <CheckBar run={run} hasPassed={hasPassed} disabled={isOpening} onCheck={(which) => void check(which)} />
           </CodePanel>
           <div className="build-result">
-            <Verdict
-              run={isForThisStep ? run : { ...run, ...NO_RUN }}
-              isStale={isStale}
-              onMark={setPlayhead}
-              onNext={goTo}
-            >
+            <Verdict run={shown} isStale={isStale && isForThisStep} onMark={setPlayhead} onNext={goTo}>
               {scene}
             </Verdict>
             <Help
@@ -135,7 +132,8 @@ export function BuildQueue({ stills, children }: BuildQueueProps): ReactNode {
   );
 }
 
-const NO_RUN = { state: 'idle', input: undefined, errors: [], result: undefined } as const;
+const NO_OUTCOME = { errors: [], result: undefined } as const;
+const NO_RUN = { ...NO_OUTCOME, state: 'idle', input: undefined } as const;
 
 /** Whether the run checked every step and stopped at this one, or could not finish. */
 function isAllSteps({ input, result }: CheckRun, step: number): boolean {

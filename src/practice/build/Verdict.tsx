@@ -41,7 +41,6 @@ export function Verdict({ run, isStale, onMark, onNext, children }: VerdictProps
   const status = useRef<HTMLDivElement>(null);
   const [player, setPlayer] = useState<PlayerCode>();
   const [watched, setWatched] = useState<Report>();
-  const hasStarted = input !== undefined;
   useEffect(() => {
     if (run.hasConnected) void fetchCode(status.current, loadPlayer, setPlayer);
   }, [run.hasConnected]);
@@ -55,12 +54,12 @@ export function Verdict({ run, isStale, onMark, onNext, children }: VerdictProps
   return (
     <section className="build-card" aria-label="Result">
       <div ref={status} className="build-status" role="status">
-        <Status run={run} />
-        {hasStarted && isStale && state !== 'running' && <StaleNote button="Check" />}
+        {isStale && <StaleNote button="Check" hasFailure={result !== undefined} />}
+        {(!isStale || result) && <Status run={run} isStale={isStale} />}
       </div>
       {result && !result.failure && (
         <div className="build-actions">
-          <Onward after={result.stepsPassed} label="Next" main={!isStale} onSelect={onNext} />
+          <Onward after={result.stepsPassed} label="Next" main onSelect={onNext} />
           {result.stepsPassed === STEPS.length && <Button onClick={() => onNext(ENDING)}>See what you built</Button>}
           {result.fixed && (
             <Button aria-expanded={isWatchingFix} onClick={() => setWatched(isWatchingFix ? undefined : result)}>
@@ -79,12 +78,13 @@ export function Verdict({ run, isStale, onMark, onNext, children }: VerdictProps
         />
       )}
       {children}
-      {result && <CheckList checks={result.checks} />}
+      {result && !isStale && <CheckList checks={result.checks} />}
     </section>
   );
 }
 
-function Status({ run: { state, input, progress, errors, result } }: { readonly run: CheckRun }): ReactNode {
+function Status({ run, isStale }: Pick<VerdictProps, 'run' | 'isStale'>): ReactNode {
+  const { state, input, progress, errors, result } = run;
   if (state === 'running') return <p>Checking step {Math.max(progress, 1)}…</p>;
   if (errors[0]) return <Headline passed={false} text={errors[0].message} />;
   if (!result) return <p>{input ? 'Stopped.' : 'Press Check, and we will try to break your queue.'}</p>;
@@ -97,7 +97,9 @@ function Status({ run: { state, input, progress, errors, result } }: { readonly 
       : `Step ${step}${step < input!.lastStep ? ` (${STEPS[step - 1]?.label}) fails` : ''}`;
     return (
       <>
-        {part && part > 1 && <Headline passed text={part === 2 ? 'Part 1 passes.' : 'Parts 1 and 2 pass.'} />}
+        {!isStale && part && part > 1 && (
+          <Headline passed text={part === 2 ? 'Part 1 passes.' : 'Parts 1 and 2 pass.'} />
+        )}
         <Headline passed={false} text={part ? `Part ${part}: ${message}` : message} />
         {explanation && (
           <p>

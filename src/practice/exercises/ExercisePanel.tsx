@@ -159,8 +159,11 @@ export function ExercisePanel({ name, exercise, canOpenFile, explain }: Exercise
         aria-label="Result"
         data-passed={current?.passed}
       >
-        {isStale ? <StaleNote button="Check" /> : <p>{describeCheck(exercise, run)}</p>}
-        {isStale && report && <p>This is what happened with your earlier code:</p>}
+        {isStale ? (
+          <StaleNote button="Check" hasFailure={report !== undefined} />
+        ) : (
+          <p>{describeCheck(exercise, run)}</p>
+        )}
         {report && <Findings findings={report.findings} />}
         {report?.race && (
           <>
