@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { SearchEngine } from './engine.ts';
 import { excerptOf } from './excerpt.ts';
 import { splitPage } from './sections.ts';
+import { wordsOf } from './vocabulary.ts';
 
 const HTML = `<main><h1>Queues</h1><p>Jobs d and s wait.</p>
   <figure data-figure="clock">newsletter</figure>
@@ -31,6 +32,17 @@ test.each(['', 'the', 's', 'starvation', 'newsletter', '(*<', 'constructor', 'x'
     expect(engine.search(query).results).toEqual([]);
   },
 );
+
+test.each([
+  ['empty the queue', true],
+  ['deleting all jobs', true],
+  ['the queue is empty', false],
+  ['a restart wiped my queue', false],
+  ['Redis deleted all the jobs', false],
+  ['reset the job counter', false],
+])('decides whether "%s" asks how to clear a queue', (query, expected) => {
+  expect(wordsOf(query).includes('clear')).toBe(expected);
+});
 
 test('reports unknown words and highlights the rest', () => {
   const { results, terms, unknown } = engine.search('kafka calls');

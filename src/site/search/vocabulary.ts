@@ -30,9 +30,28 @@ const PHRASES: readonly (readonly [RegExp, string])[] = [
     'lost',
   ],
   [
-    /\bignor\w+ (?:(?:its|the|my|their) )?delay\b|\bdelay (?:option )?(?:is |was |gets )?(?:ignored|not (?:respected|honou?red))/gi,
+    /(?:\bignor\w+|(?:\bnot|\b\w+n['’]t|\b(?:doesnt|dont|wont|never)) (?:respect|honou?r|obey)\w*|\bbefore) (?:(?:its|the|my|their) )?delays?\b/gi,
     'delay early',
   ],
+  [
+    /\bdelays? (?:option )?(?:(?:is|are|was|were|gets?) )?(?:(?:being )?ignored|(?:not|never|\w+n['’]?t) (?:being )?(?:respected|honou?red|obeyed))/gi,
+    'delay early',
+  ],
+  [/\bget(?:ting)? rid of\b/gi, 'remove'],
+  // A queue that is empty or was wiped is a symptom, but to empty or wipe one is a task.
+  [
+    /^empty(?= queue)|\b(?:(?:empty|resett?|wipe?|purge?|flush)(?:ing)?|clean(?:ing)? out)(?= (?:a|the|my|our|all) (?:\w+ )?(?:queues?|jobs)\b)/gi,
+    'clear',
+  ],
+  [/\b(?:remov|delet)(?:e|ing) (?:everything|(?:all (?:the )?|every )(?=jobs?\b))/gi, 'clear '],
+  [/\bbehind schedule\b/gi, 'late'],
+  // Elsewhere, a release is usually of a lock, and “sorted” is part of “sorted set”.
+  [
+    /(?<=\b(?:after|during|following|since) (?:(?:a|the|each|every|our) )?(?:last |latest |new )?)(?:release|roll.?out)s?\b/gi,
+    'deploy',
+  ],
+  [/(?<=\b(?:job|task)s (?:are |get )?)sorted\b(?! set)/gi, 'ordered'],
+  [/\blos(?:es?|ing)(?= (?:(?:a|my|our|some) )?(?:job|task|message)s?\b)/gi, 'lost'],
   [/\bwrong (?:kind|type)\b/gi, 'wrongtype'],
   [/\bkeeps? (?=\w+ing\b)/gi, ''],
   [/\b\w+n['’]t\b|['’](?:s|ll|re|ve|d)\b/gi, ''],
@@ -70,7 +89,7 @@ const SYNONYMS = [
   'skip miss ignore drop',
   'delay later future postpone defer',
   'repeat recurring periodic scheduler cron',
-  'restart boot reboot deploy redeploy startup',
+  'restart boot reboot deploy deployment redeploy startup',
   'priority prioritized prioritised urgent tier',
   'starvation starve',
   'same equal identical tie',
@@ -82,6 +101,7 @@ const SYNONYMS = [
   'jitter random randomise randomize',
   'limit maximum max cap largest',
   'remove delete cancel',
+  'clear purge wipe flush',
   'cancel abort stop kill terminate interrupt',
   'change update modify edit reschedule',
   'rank position',
