@@ -1,11 +1,12 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { greatest } from 'd3-array';
 import { MESSAGES } from '#engine/diagnosis/messages/table.ts';
 import { SearchEngine } from '#site/search/engine.ts';
 import type { Topic } from '#site/search/sections.ts';
 import { expectNoAxeViolations } from './axe.ts';
 import { expect, test } from './fixtures.ts';
-import { QUERIES, SYMPTOM_QUERIES } from './search-queries.ts';
+import { QUERIES, REWORDINGS, SYMPTOM_QUERIES } from './search-queries.ts';
 
 test('puts an expected page in the top three for nine in ten queries', () => {
   const engine = new SearchEngine(JSON.parse(readFileSync('dist/search.json', 'utf8')) as Topic[]);
@@ -75,6 +76,16 @@ test('puts the answer to each of these questions in the top three', () => {
   }
 });
 
+test('puts the same page in the top three however a question is worded', () => {
+  const engine = new SearchEngine(JSON.parse(readFileSync('dist/search.json', 'utf8')) as Topic[]);
+  for (const [path, queries] of Object.entries(REWORDINGS)) {
+    for (const query of queries) {
+      const paths = engine.search(query).results.map(({ section }) => section.url.split('#')[0]);
+      expect.soft(paths.slice(0, 3), query).toContain(path);
+    }
+  }
+});
+
 test('a query that only names a subject finds its lesson first, and a symptom still finds its note', () => {
   const engine = new SearchEngine(JSON.parse(readFileSync('dist/search.json', 'utf8')) as Topic[]);
   const expected = {
@@ -137,20 +148,59 @@ async function expectFirst(page: Page, cases: readonly (readonly [text: string, 
   }
 }
 
+const plain = (text: string): string => text.replaceAll('`', '');
+
 test.describe('a pasted error', () => {
   const LOCK_ERROR = 'Error: Missing lock for job 14. moveToFinished';
   const LOCKS = '/production/stalled-jobs/#could-not-renew-lock-and-missing-lock-for-job';
   const STACK = '\n    at Scripts.finishedErrors (/srv/node_modules/bullmq/dist/cjs/classes/scripts.js:272:24)';
 
-  test('finds its section first, for every entry in the inspector’s table', async ({ page }) => {
-    test.slow();
-    await expectFirst(
-      page,
-      Object.values(MESSAGES).map(({ patterns, lesson }) => [
-        patterns[0].replace('^', '').replaceAll(/[…#]/g, '7') + STACK,
-        lesson,
-      ]),
-    );
+  test('comes first and leads to its answer, for every entry in the inspector’s table', async ({ page }) => {
+    test.setTimeout(300_000);
+    const dialog = page.getByRole('dialog', { name: 'Search the course' });
+    const match = page.getByRole('list', { name: 'Matches' }).getByRole('listitem').first();
+    await page.goto('/field-notes/');
+    for (const { patterns, lesson, title, cause, fix } of Object.values(MESSAGES)) {
+      await page.getByRole('button', { name: 'Search', exact: true }).click();
+      await dialog.getByRole('textbox').fill(patterns[0].replace('^', '').replaceAll(/[…#]/g, '7') + STACK);
+      const result = dialog.getByRole('link').first();
+      await expect(result, patterns[0]).toHaveText(plain(title));
+      const opensLesson = (await result.getAttribute('href')) === lesson;
+      await result.click();
+      if (opensLesson) {
+        await expect(page).toHaveURL(lesson);
+        const longestPart = greatest(patterns[0].replace(/^\^?(?:Error: )?/, '').split(/[…#]/), (part) => part.length)!;
+        const quotation = new RegExp(longestPart.match(/\w+/g)!.join('\\W+'), 'i');
+        await expect(page.getByRole('main'), patterns[0]).toContainText(quotation, { useInnerText: true });
+        await page.goto('/field-notes/');
+      } else {
+        await expect(match, patterns[0]).toContainText(plain(`${cause} ${fix}`));
+        await expect(match, patterns[0]).toBeInViewport();
+      }
+    }
+  });
+
+  test('opens its answer from another page without the pasted text, and gives way to typing', async ({ page }) => {
+    const filter = page.getByRole('search', { name: 'Field notes' });
+    const match = filter.getByRole('listitem').first();
+    await page.setViewportSize({ width: 390, height: 664 });
+    await expectFirst(page, [
+      ['Error: getaddrinfo ENOTFOUND db.example.com', '/field-notes/#error=getaddrinfo%20ENOTFOUND'],
+    ]);
+    await page.keyboard.press('Enter');
+    await expect(match).toContainText(MESSAGES['unknown-host'].title);
+    await expect(match).toBeFocused();
+    await expect(match).toBeInViewport({ ratio: 0.99 });
+    await expectNoAxeViolations(page);
+    await page.reload();
+    await expect(match).toContainText(MESSAGES['unknown-host'].title);
+
+    await filter.getByRole('textbox').fill('clock skew');
+    await expect(page).toHaveURL('/field-notes/');
+    await filter.getByRole('link').first().click();
+    await expect(page).toHaveURL(/the-workers-clock/);
+    await page.goBack();
+    await expect(match).toContainText('Clock skew');
   });
 
   test('is found inside a log, and when a terminal has wrapped it', async ({ page }) => {

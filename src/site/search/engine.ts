@@ -111,6 +111,10 @@ export class SearchEngine {
     };
   }
 
+  sectionAt(url: string): Section | undefined {
+    return this.#topics.flatMap(({ sections }) => sections).find((section) => section.url === url);
+  }
+
   /** The sections with a heading or a keyword phrase that has one of the complaints and all of the other words. */
   #findComplaints(complaints: readonly string[], rest: readonly Alternatives[]): Set<Section> {
     if (complaints.length === 0) return new Set();
