@@ -118,7 +118,7 @@ export interface Activity extends Unknown<{
   readonly events: Snapshot['events'];
   /** Newest first. */
   readonly starts: readonly Start[];
-  /** Delayed jobs that are known to have waited for over 10 seconds, newest first. */
+  /** Recent starts of delayed jobs that are known to have waited for over 10 seconds, longest wait first. */
   readonly lateStarts: readonly LateStart[];
   readonly lastStart: number;
   readonly lastFinish: number;

@@ -71,6 +71,11 @@ describe('jobs that started late', () => {
     });
   });
 
+  test('the longest wait is reported even if more than 20 late jobs followed it', async () => {
+    const setup = `for (let i = 0; i < 50; i++) await queue.add('remind', {}, { delay: 2500 + 1000 * i });`;
+    expect((await diagnose(setup + SLOW_DEPLOY)).title).toBe('Delayed jobs started up to 1 min 12 s late.');
+  });
+
   test('a pause is named as the cause', async () => {
     const program = `await queue.pause(); ${reminders()} ${worker()} await sleep(75_000); await queue.resume();`;
     expect((await diagnose(program)).evidence).toContain('The queue was paused');

@@ -1,7 +1,6 @@
 /** Delayed jobs that started late. They are gone from `delayed` by then, so no rule about waiting jobs sees them. */
 import { greatest } from 'd3-array';
 import { MINUTE } from '#lib/time.ts';
-import { quantity } from '#lib/words.ts';
 import { readyJobs } from '../facts/jobs.ts';
 import type { Job, LateStart, ObservedQueue } from '../facts/types.ts';
 import { originalDueTime, promotedJobReadyAt, waitOf } from '../facts/waits.ts';
@@ -10,10 +9,8 @@ import { LESSONS } from '../lessons.ts';
 import type { Finding } from './finding.ts';
 import { LONG_WAIT, PROMPT_WAIT, REACTION_TIME } from './waiting.ts';
 
-/** How long before the latest start another one still counts as recent. It spans a deploy and the catching up after it. */
+/** How long before the latest start another one still counts as recent, here and in the snapshot script. */
 const RECENT = 15 * MINUTE;
-/** The script lists no more than this many. */
-const MAX_LISTED = 20;
 
 const CHECK_WORKERS =
   'Check in your logs whether the workers were stopped, paused, rate-limited or busy at that time. During a deploy, start the new workers before you stop the old ones.';
@@ -25,25 +22,24 @@ const latenessOf = ({ at, promotion }: LateStart): number => at - promotedJobRea
 
 export function startedLate(queue: ObservedQueue): Finding | undefined {
   const { now, activity } = queue;
-  const late = activity.lateStarts.filter(
-    (start) => start.at >= activity.lastStart - RECENT && latenessOf(start) > promptWait(queue),
-  );
-  const worst = greatest(late, latenessOf);
+  const late = activity.lateStarts.filter((start) => latenessOf(start) > promptWait(queue));
+  const [worst] = late;
   if (!worst) return mayHaveStartedLate(queue);
-  const lateness = `${worst.promotion.dueAt === undefined ? 'at least ' : ''}${duration(latenessOf(worst))}`;
-  const count = late.length === MAX_LISTED ? `At least ${MAX_LISTED} starts` : quantity(late.length, 'start');
+  const isExact = worst.promotion.dueAt !== undefined;
+  const lateness = `${isExact ? '' : 'at least '}${duration(latenessOf(worst))}`;
+  const jobCount = new Set(late.map(({ id }) => id)).size;
   const { cause, fix, lesson } = explain(worst, queue);
   return {
     severity: latenessOf(worst) >= Math.max(LONG_WAIT, 5 * (activity.typicalRun ?? 0)) ? 'warning' : 'note',
     title:
-      late.length === 1
-        ? `A delayed job started ${lateness} late.`
-        : `Delayed jobs started late, one of them by ${lateness}.`,
+      jobCount > 1 && isExact
+        ? `Delayed jobs started up to ${lateness} late.`
+        : `A delayed job started ${lateness} late.`,
     value: `A recent job started ${lateness} late`,
     evidence: [
       `Job ${jobCode(worst.id)} started ${lateness} after its due time, ${duration(now - worst.at)} before the snapshot.`,
-      late.length > 1 && `${count} of delayed jobs were more than ${duration(promptWait(queue))} late.`,
       cause,
+      jobCount > 1 && `At least ${jobCount} delayed jobs started more than ${duration(promptWait(queue))} late.`,
       queue.runnable === 0 && 'The queue has since caught up.',
     ],
     fix,

@@ -145,8 +145,8 @@ const currentSchema = v.object({
     }),
   ),
   /**
-   * The latest 20 starts of delayed jobs that are known to have waited for over 10 seconds, newest first. `runBefore` is
-   * the last job to finish before the promotion. Earlier versions of the script leave this list out.
+   * Up to 20 starts of delayed jobs that waited for over 10 seconds, longest wait first, from the 15 minutes up to the
+   * latest start. `runBefore` is the last job to finish before the promotion. Earlier scripts leave this list out.
    */
   lateStarts: v.optional(
     luaArray(

@@ -151,6 +151,9 @@ end
 
 -- The same events, oldest first. Only a worker promotes a job, so the wait begins at its due time.
 local dueTimes, startedAt, runBefore, lateStarts, sweptAt, lastRun = {}, {}, {}, {}, nil, nil
+local function lateness(start)
+  return start.at - math.min(start.promotion.dueAt or start.at, start.promotion.at)
+end
 for i = total, 1, -1 do
   local name, id, at, dueAt, prev = unpack(log[i], 1, 5)
   if name == "delayed" then
@@ -161,17 +164,16 @@ for i = total, 1, -1 do
     if not prev and not startedAt[id] and id:find("^repeat:") then promotions[id] = {at = at, dueAt = at} end
     runBefore[id] = lastRun
   elseif name == "active" then
-    local promotion = promotions[id]
-    if promotion and at - math.min(promotion.dueAt or at, promotion.at) > 10000 then
-      table.insert(lateStarts, 1, {id = id, at = at, promotion = promotion, runBefore = runBefore[id]})
-      lateStarts[21] = nil
-    end
+    local start = promotions[id] and {id = id, at = at, promotion = promotions[id], runBefore = runBefore[id]}
+    local isLate = start and lateness(start) > 10000
+    if isLate and at >= starts[1].at - 900000 then table.insert(lateStarts, start) end
     sweptAt, startedAt[id] = at, at
   elseif name == "completed" or name == "failed" then
     lastRun = startedAt[id] and {id = id, from = startedAt[id], to = at}
   end
 end
-out.lateStarts = lateStarts
+table.sort(lateStarts, function(a, b) return lateness(a) > lateness(b) end)
+out.lateStarts = {unpack(lateStarts, 1, math.min(#lateStarts, 20))}
 
 for _, start in ipairs(starts) do start.job = readJob(start.job) end
 out.events, out.starts, out.history = events, starts, table.concat(history)
