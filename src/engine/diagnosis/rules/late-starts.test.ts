@@ -76,6 +76,17 @@ describe('jobs that started late', () => {
     expect((await diagnose(setup + SLOW_DEPLOY)).title).toBe('Delayed jobs started up to 1 min 12 s late.');
   });
 
+  test('a slow job is late if no worker was there, but not if it only waited for one like it', async () => {
+    const report = `await queue.add('report', { ms: 80_000 }, { delay: 3000 });`;
+    expect((await diagnose(report + SLOW_DEPLOY, 160 * SECOND)).verdict).toBe('warning: started-late');
+    expect((await diagnose(report + report + worker(), 165 * SECOND)).verdict).toBe('healthy: healthy');
+  });
+
+  test('a job that was promoted by hand isn’t late', async () => {
+    const program = `${reminders(1, 'delay: 600_000')} ${worker()} await sleep(75_000); await queue.promoteJobs();`;
+    expect((await diagnose(program)).verdict).toBe('healthy: healthy');
+  });
+
   test('a pause is named as the cause', async () => {
     const program = `await queue.pause(); ${reminders()} ${worker()} await sleep(75_000); await queue.resume();`;
     expect((await diagnose(program)).evidence).toContain('The queue was paused');

@@ -15,14 +15,21 @@ const RECENT = 15 * MINUTE;
 const CHECK_WORKERS =
   'Check in your logs whether the workers were stopped, paused, rate-limited or busy at that time. During a deploy, start the new workers before you stop the old ones.';
 
-/** The longest wait that is still prompt. The mean run time would excuse the one long job that caused it. */
-const promptWait = ({ activity: { typicalRun = 0 } }: ObservedQueue): number => Math.max(PROMPT_WAIT, 3.5 * typicalRun);
-
 const latenessOf = ({ at, promotion }: LateStart): number => at - promotedJobReadyAt(promotion);
+
+/** The attempt whose end let a worker promote the job, if there was one. */
+const findFreeingRun = ({ promotion, runBefore }: LateStart): LateStart['runBefore'] =>
+  runBefore && promotion.at - runBefore.to <= REACTION_TIME ? runBefore : undefined;
+
+/** Slow jobs make a longer wait normal, but not the part of it that no running job explains. */
+function exceeds(start: LateStart, limit: number, runTimes: number, { activity }: ObservedQueue): boolean {
+  const unexplained = findFreeingRun(start) ? 0 : start.promotion.at - promotedJobReadyAt(start.promotion);
+  return unexplained > limit || latenessOf(start) > Math.max(limit, runTimes * (activity.typicalRun ?? 0));
+}
 
 export function startedLate(queue: ObservedQueue): Finding | undefined {
   const { now, activity } = queue;
-  const late = activity.lateStarts.filter((start) => latenessOf(start) > promptWait(queue));
+  const late = activity.lateStarts.filter((start) => exceeds(start, PROMPT_WAIT, 3.5, queue));
   const [worst] = late;
   if (!worst) return mayHaveStartedLate(queue);
   const isExact = worst.promotion.dueAt !== undefined;
@@ -30,7 +37,7 @@ export function startedLate(queue: ObservedQueue): Finding | undefined {
   const jobCount = new Set(late.map(({ id }) => id)).size;
   const { cause, fix, lesson } = explain(worst, queue);
   return {
-    severity: latenessOf(worst) >= Math.max(LONG_WAIT, 5 * (activity.typicalRun ?? 0)) ? 'warning' : 'note',
+    severity: late.some((start) => exceeds(start, LONG_WAIT, 5, queue)) ? 'warning' : 'note',
     title:
       jobCount > 1 && isExact
         ? `Delayed jobs started up to ${lateness} late.`
@@ -39,7 +46,7 @@ export function startedLate(queue: ObservedQueue): Finding | undefined {
     evidence: [
       `Job ${jobCode(worst.id)} started ${lateness} after its due time, ${duration(now - worst.at)} before the snapshot.`,
       cause,
-      jobCount > 1 && `At least ${jobCount} delayed jobs started more than ${duration(promptWait(queue))} late.`,
+      jobCount > 1 && `At least ${jobCount} delayed jobs started more than ${duration(PROMPT_WAIT)} late.`,
       queue.runnable === 0 && 'The queue has since caught up.',
     ],
     fix,
@@ -49,7 +56,7 @@ export function startedLate(queue: ObservedQueue): Finding | undefined {
 
 /** Says where the job spent most of its wait, and why if the events show it. */
 function explain(start: LateStart, { activity }: ObservedQueue): { cause: string; fix: string; lesson: string } {
-  const { at, promotion, runBefore } = start;
+  const { at, promotion } = start;
   const dueAt = promotedJobReadyAt(promotion);
   const overdueFor = promotion.at - dueAt;
   const { paused = -Infinity, resumed = -Infinity } = activity.events;
@@ -67,11 +74,10 @@ function explain(start: LateStart, { activity }: ObservedQueue): { cause: string
       lesson: LESSONS.promotedOrder,
     };
   const stayed = `It stayed in \`delayed\` for ${duration(overdueFor)} after it was due, because a job is only promoted when a worker asks for its next one.`;
-  const wasBusy =
-    runBefore && promotion.at - runBefore.to <= REACTION_TIME && runBefore.to - runBefore.from >= overdueFor / 2;
-  if (!wasBusy) return { cause: stayed, fix: CHECK_WORKERS, lesson: LESSONS.overdue };
+  const run = findFreeingRun(start);
+  if (!run || run.to - run.from < overdueFor / 2) return { cause: stayed, fix: CHECK_WORKERS, lesson: LESSONS.overdue };
   return {
-    cause: `${stayed} One did when job ${jobCode(runBefore.id)} finished, after running for ${duration(runBefore.to - runBefore.from)}.`,
+    cause: `${stayed} One did when job ${jobCode(run.id)} finished, after running for ${duration(run.to - run.from)}.`,
     fix: 'Give long jobs their own queue, or add workers, so that one is free when a delayed job comes due.',
     lesson: LESSONS.overdue,
   };
@@ -81,9 +87,10 @@ function explain(start: LateStart, { activity }: ObservedQueue): { cause: string
 export function findUncertainWait(queue: ObservedQueue): { job: Job; at: number; most: number } | undefined {
   const { now, activity } = queue;
   const recent = activity.starts.filter(({ at }) => at >= activity.lastStart - RECENT);
+  const promptWait = Math.max(PROMPT_WAIT, 3.5 * (activity.typicalRun ?? 0));
   const waits = [...recent, ...readyJobs(queue).map((job) => ({ at: now, job }))].flatMap(({ at, job }) => {
     const { least = 0, most = 0 } = ((job.promotion || job.delay) && waitOf({ at, job }, queue)) || {};
-    return most > least && most > promptWait(queue) ? { job, at, most } : [];
+    return most > least && most > promptWait ? { job, at, most } : [];
   });
   return greatest(waits, ({ most }) => most);
 }

@@ -146,7 +146,7 @@ const currentSchema = v.object({
   ),
   /**
    * Up to 20 starts of delayed jobs that waited for over 10 seconds, longest wait first, from the 15 minutes up to the
-   * latest start. `runBefore` is the last job to finish before the promotion. Earlier scripts leave this list out.
+   * latest start. `runBefore` is the last attempt to end before the promotion. Earlier scripts leave this list out.
    */
   lateStarts: v.optional(
     luaArray(

@@ -151,25 +151,28 @@ end
 
 -- The same events, oldest first. Only a worker promotes a job, so the wait begins at its due time.
 local dueTimes, startedAt, runBefore, lateStarts, sweptAt, lastRun = {}, {}, {}, {}, nil, nil
+local ENDS_RUN = {completed = true, failed = true, delayed = true, waiting = true}
 local function lateness(start)
   return start.at - math.min(start.promotion.dueAt or start.at, start.promotion.at)
 end
 for i = total, 1, -1 do
   local name, id, at, dueAt, prev = unpack(log[i], 1, 5)
+  if startedAt[id] and ENDS_RUN[name] then
+    lastRun, startedAt[id] = {id = id, from = startedAt[id], to = at}, false
+  end
   if name == "delayed" then
     dueTimes[id], promotions[id] = dueAt and math.max(dueAt, at), nil
   elseif name == "waiting" then
     promotions[id] = prev == "delayed" and {at = at, dueAt = dueTimes[id], sweptAt = sweptAt} or nil
     -- A scheduled run that is already due skips the delayed set.
-    if not prev and not startedAt[id] and id:find("^repeat:") then promotions[id] = {at = at, dueAt = at} end
+    local isNewRun = not prev and startedAt[id] == nil and id:find("^repeat:")
+    if isNewRun then promotions[id] = {at = at, dueAt = at} end
     runBefore[id] = lastRun
   elseif name == "active" then
     local start = promotions[id] and {id = id, at = at, promotion = promotions[id], runBefore = runBefore[id]}
     local isLate = start and lateness(start) > 10000
     if isLate and at >= starts[1].at - 900000 then table.insert(lateStarts, start) end
     sweptAt, startedAt[id] = at, at
-  elseif name == "completed" or name == "failed" then
-    lastRun = startedAt[id] and {id = id, from = startedAt[id], to = at}
   end
 end
 table.sort(lateStarts, function(a, b) return lateness(a) > lateness(b) end)
