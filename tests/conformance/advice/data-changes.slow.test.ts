@@ -923,6 +923,7 @@ const MENTIONS: Readonly<Record<string, readonly string[]>> = {
   'note score-says-when': ['changeDelay'],
   'note skip-late-job': ['changeDelay', 'moveToDelayed'],
   'rule failures': ['moveToDelayed', 'rateLimit'],
+  'rule late-starts': ['changeDelay', 'moveToDelayed'],
   'rule limits': ['rateLimit'],
   'rule troubles': ['changePriority'],
   'rule workers': ['promote'],

@@ -64,7 +64,7 @@ function explain(start: LateStart, { activity }: ObservedQueue): { cause: string
   if (pausedFor > (at - dueAt) / 2)
     return {
       cause: `The queue was paused, and was resumed ${duration(at - resumed)} before that job started.`,
-      fix: 'Jobs that come due during a pause wait until it ends. If the pause wasn’t planned, find out what called `queue.pause()`.',
+      fix: 'Jobs that come due during a pause wait until it ends. If the pause wasn’t planned, find out what started it.',
       lesson: LESSONS.paused,
     };
   if (overdueFor < at - promotion.at)
