@@ -155,30 +155,40 @@ test.describe('a pasted error', () => {
   const LOCKS = '/production/stalled-jobs/#could-not-renew-lock-and-missing-lock-for-job';
   const STACK = '\n    at Scripts.finishedErrors (/srv/node_modules/bullmq/dist/cjs/classes/scripts.js:272:24)';
 
-  test('comes first and leads to its answer, for every entry in the inspector’s table', async ({ page }) => {
-    test.setTimeout(300_000);
-    const dialog = page.getByRole('dialog', { name: 'Search the course' });
-    const match = page.getByRole('list', { name: 'Matches' }).getByRole('listitem').first();
-    await page.goto('/field-notes/');
-    for (const { patterns, lesson, title, cause, fix } of Object.values(MESSAGES)) {
-      await page.getByRole('button', { name: 'Search', exact: true }).click();
-      await dialog.getByRole('textbox').fill(patterns[0].replace('^', '').replaceAll(/[…#]/g, '7') + STACK);
-      const result = dialog.getByRole('link').first();
-      await expect(result, patterns[0]).toHaveText(plain(title));
-      const opensLesson = (await result.getAttribute('href')) === lesson;
-      await result.click();
-      if (opensLesson) {
-        await expect(page).toHaveURL(lesson);
-        const longestPart = greatest(patterns[0].replace(/^\^?(?:Error: )?/, '').split(/[…#]/), (part) => part.length)!;
-        const quotation = new RegExp(longestPart.match(/\w+/g)!.join('\\W+'), 'i');
-        await expect(page.getByRole('main'), patterns[0]).toContainText(quotation, { useInnerText: true });
-        await page.goto('/field-notes/');
-      } else {
-        await expect(match, patterns[0]).toContainText(plain(`${cause} ${fix}`));
-        await expect(match, patterns[0]).toBeInViewport();
+  // The whole table takes minutes, which would time out on a slow machine.
+  const BATCHES = 5;
+  for (let batch = 0; batch < BATCHES; batch += 1) {
+    test(`comes first and leads to its answer, for every entry in batch ${batch + 1} of the inspector’s table`, async ({
+      page,
+    }) => {
+      test.slow();
+      const entries = Object.values(MESSAGES).filter((_, index) => index % BATCHES === batch);
+      const dialog = page.getByRole('dialog', { name: 'Search the course' });
+      const match = page.getByRole('list', { name: 'Matches' }).getByRole('listitem').first();
+      await page.goto('/field-notes/');
+      for (const { patterns, lesson, title, cause, fix } of entries) {
+        await page.getByRole('button', { name: 'Search', exact: true }).click();
+        await dialog.getByRole('textbox').fill(patterns[0].replace('^', '').replaceAll(/[…#]/g, '7') + STACK);
+        const result = dialog.getByRole('link').first();
+        await expect(result, patterns[0]).toHaveText(plain(title));
+        const opensLesson = (await result.getAttribute('href')) === lesson;
+        await result.click();
+        if (opensLesson) {
+          await expect(page).toHaveURL(lesson);
+          const longestPart = greatest(
+            patterns[0].replace(/^\^?(?:Error: )?/, '').split(/[…#]/),
+            (part) => part.length,
+          )!;
+          const quotation = new RegExp(longestPart.match(/\w+/g)!.join('\\W+'), 'i');
+          await expect(page.getByRole('main'), patterns[0]).toContainText(quotation, { useInnerText: true });
+          await page.goto('/field-notes/');
+        } else {
+          await expect(match, patterns[0]).toContainText(plain(`${cause} ${fix}`));
+          await expect(match, patterns[0]).toBeInViewport();
+        }
       }
-    }
-  });
+    });
+  }
 
   test('opens its answer from another page without the pasted text, and gives way to typing', async ({ page }) => {
     const filter = page.getByRole('search', { name: 'Field notes' });
