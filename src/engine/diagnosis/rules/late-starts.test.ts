@@ -82,6 +82,15 @@ describe('jobs that started late', () => {
     expect((await diagnose(report + report + worker(), 165 * SECOND)).verdict).toBe('healthy: healthy');
   });
 
+  test('jobs that a rate limit held back are late, and no job is blamed', async () => {
+    const program = reminders(4) + worker('', 'limiter: { max: 1, duration: 25_200 }');
+    const [{ diagnoses }] = diagnoseText(await simulateSnapshot(program, 80 * SECOND)).subjects;
+    const { title, evidence, fix } = diagnoses.find(({ id }) => id === 'started-late');
+    expect(title).toBe('Delayed jobs started up to 1 min 15 s late.');
+    expect(evidence.join(' ')).not.toContain('finished');
+    expect(fix).toContain('limit');
+  });
+
   test('a job that was promoted by hand isn’t late', async () => {
     const program = `${reminders(1, 'delay: 600_000')} ${worker()} await sleep(75_000); await queue.promoteJobs();`;
     expect((await diagnose(program)).verdict).toBe('healthy: healthy');
