@@ -1,8 +1,9 @@
 /** How long jobs waited. A delayed job is only promoted when a worker asks, so its wait begins at its due time. */
 import { SECOND } from '#lib/time.ts';
 import type { Promotion, Snapshot, SnapshotJob } from '../snapshot/schema.ts';
+import { SAME_SCRIPT } from './activity.ts';
 import { latest } from './jobs.ts';
-import type { Job, ObservedQueue, Start } from './types.ts';
+import type { Activity, Job, Start } from './types.ts';
 
 /** In ms. The two differ if the event that holds the job’s due time wasn’t sampled, and `most` can be Infinity. */
 export interface Wait {
@@ -21,7 +22,7 @@ export function inferPromotion(job: SnapshotJob, { lateStarts, starts, history }
   const mayHaveBeenDelayed = job.missing ? history?.includes('p') : job.delay;
   if (lateStarts || !mayHaveBeenDelayed || job.queuedAt === undefined) return undefined;
   // The start that promoted this job has the same time, give or take the script’s own duration.
-  return { at: job.queuedAt, sweptAt: starts.find(({ at }) => at < job.queuedAt! - 50)?.at };
+  return { at: job.queuedAt, sweptAt: starts.find(({ at }) => at < job.queuedAt! - SAME_SCRIPT)?.at };
 }
 
 /** The due time that a job was added with. `changeDelay()` and `moveToDelayed()` don’t update it. */
@@ -29,7 +30,7 @@ export const originalDueTime = ({ timestamp, delay = 0 }: Job): number | undefin
   timestamp === undefined ? undefined : timestamp + delay;
 
 /** How long a job had waited by a given time. Undefined if it has been requeued since then. */
-export function waitOf({ at, job }: Pick<Start, 'at' | 'job'>, { activity }: ObservedQueue): Wait | undefined {
+export function waitOf({ at, job }: Pick<Start, 'at' | 'job'>, { events }: Activity): Wait | undefined {
   const { queuedAt, promotion, timestamp, delay, attempts = 0, isParent } = job;
   const original = originalDueTime(job);
   const since = (last: number, first = last): Wait => ({
@@ -45,6 +46,6 @@ export function waitOf({ at, job }: Pick<Start, 'at' | 'job'>, { activity }: Obs
   if (queuedAt !== undefined) return since(queuedAt);
   // The job was queued before the sampled events, so only its hash is left.
   if (original !== undefined && !delay && attempts <= 1 && !isParent) return since(original);
-  const last = Math.min(at, activity.events.oldest ?? at);
+  const last = Math.min(at, events.oldest ?? at);
   return since(last, Math.min(last, original ?? -Infinity));
 }

@@ -89,7 +89,7 @@ export function findUncertainWait(queue: ObservedQueue): { job: Job; at: number;
   const recent = activity.starts.filter(({ at }) => at >= activity.lastStart - RECENT);
   const promptWait = Math.max(PROMPT_WAIT, 3.5 * (activity.typicalRun ?? 0));
   const waits = [...recent, ...readyJobs(queue).map((job) => ({ at: now, job }))].flatMap(({ at, job }) => {
-    const { least = 0, most = 0 } = ((job.promotion || job.delay) && waitOf({ at, job }, queue)) || {};
+    const { least = 0, most = 0 } = ((job.promotion || job.delay) && waitOf({ at, job }, activity)) || {};
     return most > least && most > promptWait ? { job, at, most } : [];
   });
   return greatest(waits, ({ most }) => most);

@@ -99,7 +99,7 @@ function measureCurrentWait(queue: ObservedQueue): Reading {
 }
 
 function measureLatestWait(queue: ObservedQueue): Reading {
-  const [wait] = queue.activity.starts.flatMap((start) => waitOf(start, queue) ?? []);
+  const [wait] = queue.activity.starts.flatMap((start) => waitOf(start, queue.activity) ?? []);
   if (!wait) return ['fine', 'No job is waiting'];
   if (wait.most === Infinity) return ['unknown', 'The snapshot doesn’t show when the latest job was due'];
   const value = `The latest job waited ${wait.most > wait.least ? 'up to ' : ''}${duration(wait.most)}`;
