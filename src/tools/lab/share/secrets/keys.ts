@@ -1,7 +1,7 @@
 /** Finds generated keys in the text of a string or a comment, whatever holds them. */
 import { withoutPlaceholders, type Cleaned, type Placeholders, type Removal } from './placeholders.ts';
 import { isIdName } from './recognise.ts';
-import { hasServicePrefix, isKey, looksGenerated, prefixOf } from './shapes.ts';
+import { hasServicePrefix, isKey, looksGenerated, withoutPrefix } from './shapes.ts';
 
 /** An escape, such as `\n` or `%20`, is matched on its own, so that no word starts inside it. */
 const ESCAPE = String.raw`\\(?:u\{?[\da-fA-F]{4,5}|x[\da-fA-F]{2}|.)|%[\dA-F]{2}`;
@@ -30,8 +30,6 @@ export function followsIdName(text: string, position: number): boolean {
   return isIdName(NAME_BEFORE.exec(text)?.[1] ?? '');
 }
 
-const withoutPrefix = (word: string): string => word.slice(prefixOf(word).length);
-
 /** The words of an id that could be mistaken for keys, here or wherever else the program repeats them. */
 export const listIdWords = (id: string): string[] =>
   [BASE_64, WORD].flatMap((pattern) => id.match(pattern) ?? []).map(withoutPrefix);
@@ -45,6 +43,7 @@ function isBase64Key(run: string): boolean {
 /** @param ids words that stay, from {@link listIdWords} */
 export function replaceKeys(text: string, placeholders: Placeholders, ids: ReadonlySet<string>): Cleaned {
   const removals: Removal[] = [];
+  // Most strings are too short to hold a key, and this saves three searches of each.
   if (!/[\w+/.-]{16}|\d[/:]/.test(text)) return { source: text, removals };
   const replace = (key: string): string => {
     const placeholder = placeholders.replace(key, { kind: 'key' });

@@ -1,6 +1,6 @@
 import { sequentialAliases } from '#engine/diagnosis/index.ts';
 import { PLACEHOLDER } from '#lib/url-login.ts';
-import { prefixOf } from './shapes.ts';
+import { prefixOf, withoutPrefix } from './shapes.ts';
 
 /** Something that was taken out of a file. */
 export interface Removal {
@@ -60,7 +60,7 @@ export class Placeholders {
 
   /** How a value was first found to be a secret, if it was. */
   removalOf(value: string): Removal | undefined {
-    return this.#found.get(value.slice(prefixOf(value).length))?.removal;
+    return this.#found.get(withoutPrefix(value))?.removal;
   }
 
   /** Replaces each known secret in a text. */

@@ -64,7 +64,7 @@ export function isSecretInCode(name: string, value: string): boolean {
   return isLogin || !AMBIGUOUS_NAME.test(snakeCase(name)) || !isPlainWords(value);
 }
 
-/** Recognises a message, a script, a version, a route, or a header's or setting's name, which code often files under a secret's name. */
+/** Code often keeps a message, a script, a version, a route or the name of a header or setting under a secret's name. */
 function describesSecret(name: string, value: string): boolean {
   if (/^\S+\s+\S+\s+\S/.test(value)) return MESSAGE_OR_SCRIPT.test(value) || JOB_NAME.test(snakeCase(name));
   if (/^(?:[\^~]\d+\.\d+\.\d+|x-api-key)$/.test(value)) return true;

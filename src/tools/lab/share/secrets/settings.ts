@@ -32,6 +32,7 @@ export function cleanSettings(source: string, isUsed: (name: string) => boolean,
     removals.push({ kind: 'value', name });
     return `${name}=${quote(value)}`;
   });
+  // The comments are dropped too, so this only records their secrets.
   for (const comment of source.match(/^[\t ]*#.*/gm) ?? []) cleaner.string(comment);
   if (countVisible(source) > countVisible(assignments.map(({ text }) => text).join('')))
     removals.push({ kind: 'comment' });

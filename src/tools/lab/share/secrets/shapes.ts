@@ -85,6 +85,8 @@ export function prefixOf(key: string): string {
   return looksGenerated(key.slice(words.length)) ? words : '';
 }
 
+export const withoutPrefix = (key: string): string => key.slice(prefixOf(key).length);
+
 /** Whether a text is only words, as in `logins`, `Reset tokens` or `auth-jobs-v2`. */
 export function isPlainWords(text: string): boolean {
   const pieces = text.split(/[-_:. /]+/).filter(Boolean);
