@@ -1,8 +1,9 @@
 /** `npm run bench:lab -- [ROW…]`: measures the built lab against the targets in docs/performance.md. */
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { brotliCompressSync } from 'node:zlib';
 import type { CDPSession, Page } from '@playwright/test';
+import { LIMITS } from '#engine/runtime/limits.ts';
 import { DIST, inBrowser } from './in-browser.ts';
 
 const RUNS = 3;
@@ -132,12 +133,44 @@ async function measureJobs(page: Page): Promise<void> {
   report('Added memory', Math.max(...memory) - memory[0]!, 'MB', 300);
 }
 
+/** Times the Share menu, from its press to its list, on the most files of the greatest length: BullMQ's source. */
+async function measureSharing(page: Page): Promise<void> {
+  const source = globSync('node_modules/bullmq/dist/esm/classes/*.js')
+    .toSorted()
+    .map((path) => readFileSync(path, 'utf8'))
+    .join('');
+  const files = Array.from({ length: LIMITS.files }, (_, index) => {
+    const text = `const password = 'hunter2';\n${source.slice(index * LIMITS.sourceLength)}`;
+    return {
+      name: `${index}.js`,
+      mimeType: 'text/javascript',
+      buffer: Buffer.from(text.slice(0, LIMITS.sourceLength)),
+    };
+  });
+  const time = await median(async () => {
+    await page.reload({ waitUntil: 'networkidle' });
+    await page.getByLabel('Open a file').setInputFiles(files);
+    await page.getByRole('tab', { name: '0.js' }).waitFor();
+    await page.waitForTimeout(EDITING_MS);
+    return page.getByRole('button', { name: 'Share' }).evaluate((button: HTMLElement) => {
+      const start = performance.now();
+      button.click();
+      return new Promise<number>((resolve) => {
+        const check = (): unknown => document.querySelector('.left-out input') && resolve(performance.now() - start);
+        new MutationObserver(check).observe(button.parentElement!, { childList: true, subtree: true });
+      });
+    });
+  });
+  report('Sharing', time, 'ms', 500);
+}
+
 const ROWS: Readonly<Record<string, () => Promise<void>>> = {
   'first-run': async () => report('First run', await median(timeFirstRun), 'ms', 500),
   example: () => inLab(measureExample),
   idle: () => inLab(async (page) => report('Idle day', await timeProgram(page, 'day.js', idleDays(1)), 'ms', 3000)),
   month: () => inLab(async (page) => report('Idle month', await timeProgram(page, 'month.js', idleDays(30), 30), 'ms')),
   jobs: () => inLab(measureJobs),
+  share: () => inLab(measureSharing),
 };
 
 const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(ROWS);

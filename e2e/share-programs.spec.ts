@@ -43,10 +43,11 @@ test('a lab link gives the same run without the secrets, and the sender keeps th
   ]);
   await expect(page.getByRole('textbox', { name: /^Code of/ })).toContainText('swordfish5');
   await button(page, 'Share').click();
-  const summary = page.getByText('The rest of your code is included');
-  await expect(summary).toContainText('the secret in REDIS_PASSWORD');
-  await expect(summary).toContainText('QUEUE_URL and STRIPE_SECRET_KEY, the unused setting ADMIN, and the comments');
-  await expect(summary).toContainText('The run can differ');
+  await expect(page.getByRole('checkbox', { checked: false })).toHaveCount(3);
+  await expect(page.getByRole('checkbox', { name: 'Keep swordf… app.js, line 4' })).toBeVisible();
+  await expect(
+    page.getByText('From .env, the link leaves out the unused setting ADMIN, and the comments'),
+  ).toBeVisible();
   await expectNoAxeViolations(page);
   await button(page, 'Copy link').click();
   await expect(page.getByText('Copied')).toBeVisible();
@@ -64,13 +65,96 @@ test('a lab link gives the same run without the secrets, and the sender keeps th
   await colleague.close();
 });
 
+const PAYLOAD = Buffer.from('{"to":"ann@example.com"}').toString('base64');
+const DECODER = `const password = 'swordfish';\nconsole.log(Buffer.from('${PAYLOAD}', 'base64').toString());\n`;
+
+async function openProgram(page: Page, name: string, source: string): Promise<void> {
+  await page.getByLabel('Open a file').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(source) });
+  await expect(page.getByRole('tab', { name })).toBeVisible();
+}
+
+async function copyLink(page: Page): Promise<string> {
+  await button(page, 'Copy link').click();
+  await expect(page.getByText('Copied')).toBeVisible();
+  return page.evaluate(() => navigator.clipboard.readText());
+}
+
+test('the sender keeps a harmless value by keyboard, for that value and that program only', async ({
+  page,
+  browser,
+}) => {
+  await page.goto('/lab/');
+  await expect(button(page, 'Run')).toBeEnabled();
+  await openProgram(page, 'app.js', DECODER);
+  const payload = page.getByRole('checkbox', { name: 'Keep eyJ0by… app.js, line 2' });
+  await button(page, 'Share').press('Enter');
+  await expect(payload).not.toBeChecked();
+  for (const next of [button(page, 'Copy link'), page.getByRole('checkbox', { name: 'Keep swordf…' }), payload]) {
+    await page.keyboard.press('Tab');
+    await expect(next).toBeFocused();
+  }
+  await page.keyboard.press('Space');
+  const link = await copyLink(page);
+  expect(contentsOf(link)).not.toContain('swordfish');
+  await payload.uncheck();
+  expect(contentsOf(await copyLink(page))).not.toContain(PAYLOAD);
+
+  const editor = page.getByRole('textbox', { name: /^Code of/ });
+  const changes: [isStillKept: boolean, change: () => Promise<unknown>][] = [
+    [true, () => editor.fill(`${DECODER}// An edit elsewhere.`)],
+    [false, () => editor.fill(DECODER.replace(PAYLOAD, `${PAYLOAD}Cg`))],
+    [false, () => editor.fill(DECODER)],
+    [false, () => page.reload().then(() => expect(editor).toContainText(PAYLOAD))],
+    [false, () => openProgram(page, 'other.js', DECODER)],
+  ];
+  const box = page.getByRole('checkbox', { name: 'Keep eyJ0by…' });
+  for (const [isStillKept, change] of changes) {
+    await box.check();
+    await page.keyboard.press('Escape');
+    await change();
+    await button(page, 'Share').click();
+    await expect(box).toBeChecked({ checked: isStillKept });
+    // Ticking the other box twice clears the last “Copied”.
+    await page.getByRole('checkbox', { name: 'Keep swordf…' }).dblclick();
+    expect(contentsOf(await copyLink(page)).includes(PAYLOAD)).toBe(isStillKept);
+  }
+
+  const colleague = await browser.newPage();
+  await colleague.goto(link);
+  await expectRunToPrint(colleague, '{"to":"ann@example.com"}');
+  await colleague.close();
+});
+
+test('a long list of values scrolls inside the menu at 320 px, and ends by pointing to the download', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 320, height: 664 });
+  await page.goto('/lab/');
+  await expect(button(page, 'Run')).toBeEnabled();
+  const lines = Array.from({ length: 60 }, (_, index) => `login({ password: 'pw-${index}' });`);
+  await openProgram(page, 'app.js', lines.join('\n'));
+  await button(page, 'Share').click();
+  await expect(page.getByRole('checkbox', { name: /^Keep/ })).toHaveCount(50);
+  await expect(page.getByText('It also replaces 10 other values. To share every value, download')).toBeVisible();
+  const list = (await page.getByRole('list', { name: 'The link replaces these values' }).boundingBox())!;
+  expect(list.height).toBeLessThan(250);
+  expect(list.x).toBeGreaterThanOrEqual(0);
+  expect(list.x + list.width).toBeLessThanOrEqual(320);
+  await page.getByRole('checkbox', { name: 'Keep pw-49' }).check();
+  await expectNoAxeViolations(page);
+  expect(contentsOf(await copyLink(page)).match(/pw-\d+/g)).toEqual(['pw-49']);
+});
+
 test('code pasted into the inspector reaches the lab without its secrets', async ({ page, browser }) => {
   await page.goto('/inspect/');
   await page.getByLabel('your queue').fill(`import Redis from 'ioredis';
 const apiKey = 'swordfish1';
 const redis = new Redis('redis://default:swordfish2@db.example');
 console.log(await redis.ping());`);
-  await expect(page.getByText('leaves out the secret in apiKey, and URL logins')).toBeVisible();
+  await expect(page.getByRole('list', { name: 'The link replaces these values' }).getByRole('listitem')).toHaveText([
+    'swordf… main.js, line 2',
+    'swordf… main.js, line 3',
+  ]);
   await page.getByRole('link', { name: 'Open in the lab' }).click();
   await page.waitForURL('**/lab/#*');
   expect(contentsOf(page.url())).not.toContain('swordfish');

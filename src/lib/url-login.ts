@@ -10,8 +10,10 @@ const MASK = /^(?:\*|\$\d)*$/;
 
 type Replacer = (literal: string) => string;
 
+const remove: Replacer = () => PLACEHOLDER;
+
 /** Replaces the user and password of each URL in a text. The user `default` and any `${variable}` stay. */
-export function replaceLogins(text: string, replacePassword: Replacer = () => PLACEHOLDER): string {
+export function replaceLogins(text: string, replacePassword = remove, replaceUser = remove): string {
   const parts = text.split(SCHEME_END);
   // Only a text that is a URL from its start can have a space in its password.
   const end = /^[\w+.-]+$/.test(parts[0]!) ? /\n/ : /\s/;
@@ -20,7 +22,7 @@ export function replaceLogins(text: string, replacePassword: Replacer = () => PL
       if (at === 0 || at % 2 === 1) return part;
       const isWeb = /(?:http|ws)s?$/i.test(parts[at - 2]!.slice(-5));
       const length = measureLogin(part.split(end, 1)[0]!, isWeb);
-      return length > 0 ? replaceLogin(part.slice(0, length), replacePassword) + part.slice(length) : part;
+      return length > 0 ? replaceLogin(part.slice(0, length), replacePassword, replaceUser) + part.slice(length) : part;
     })
     .join('');
 }
@@ -38,9 +40,9 @@ function measureLogin(rest: string, isWeb: boolean): number {
   return (word.includes('@') ? word : rest).lastIndexOf('@');
 }
 
-function replaceLogin(login: string, replacePassword: Replacer): string {
+function replaceLogin(login: string, replacePassword: Replacer, replaceUser: Replacer): string {
   const [user = '', password] = login.split(/:(.*)/s);
-  const replaced = user === 'default' ? user : replaceLiterals(user, () => PLACEHOLDER);
+  const replaced = user === 'default' ? user : replaceLiterals(user, replaceUser);
   return password === undefined ? replaced : `${replaced}:${replaceLiterals(password, replacePassword)}`;
 }
 

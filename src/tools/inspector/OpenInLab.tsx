@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { DEFAULT_SETTINGS } from '#engine/runtime/index.ts';
 import { withBase } from '#lib/base-path.ts';
 import { LeftOut } from '#tools/lab/share/LeftOut.tsx';
-import type { Omission } from '#tools/lab/share/prepare-files.ts';
+import type { Findings } from '#tools/lab/share/prepare-files.ts';
 import { CopyText } from '#ui/controls/CopyText.tsx';
 import { useAsync } from './use-async.ts';
 
@@ -20,7 +20,7 @@ export function OpenInLab({ source }: { readonly source: string }): ReactNode {
         against a simulated Redis, and shows what happens to each job.
       </p>
       {hasLink ? (
-        <LeftOut omissions={shared.omissions} />
+        <LeftOut findings={shared.findings} />
       ) : (
         <p>
           This code couldn’t be put in a link, which usually means that it is too long. Copy it, start a new program in
@@ -39,11 +39,11 @@ export function OpenInLab({ source }: { readonly source: string }): ReactNode {
 }
 
 /** Loads the lab’s modules only when there is code to open. */
-async function shareProgram(source: string): Promise<{ fragment: string; omissions: readonly Omission[] }> {
+async function shareProgram(source: string): Promise<{ fragment: string; findings: Findings }> {
   const [{ prepareFiles }, { encodeLink }] = await Promise.all([
     import('#tools/lab/share/prepare-files.ts'),
     import('#tools/lab/share/link.ts'),
   ]);
-  const { files, omissions } = prepareFiles([{ name: 'main.js', source }]);
-  return { fragment: await encodeLink({ ...DEFAULT_SETTINGS, files }), omissions };
+  const { files, ...findings } = prepareFiles([{ name: 'main.js', source }]);
+  return { fragment: await encodeLink({ ...DEFAULT_SETTINGS, files }), findings };
 }

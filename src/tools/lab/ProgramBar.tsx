@@ -51,7 +51,7 @@ export function ProgramBar({ workspace, state, examples }: ProgramBarProps): Rea
         </select>
       </Field>
       <OpenFile multiple onOpen={(files) => workspace.openFiles(files)} />
-      <ShareMenu spec={spec} onError={workspace.reportError} />
+      <ShareMenu spec={spec} generation={state.generation} onError={workspace.reportError} />
       <Button data-quiet data-early-press aria-expanded={showsDrafts} onClick={() => setShowsDrafts(!showsDrafts)}>
         Drafts
       </Button>

@@ -43,16 +43,23 @@ export interface Assignment {
   readonly text: string;
   /** What follows a `#` that touches the value. It is a comment, but was probably meant as part of the value. */
   readonly cutOff: string;
+  /** The line that it starts on, counted from 1. */
+  readonly line: number;
 }
 
 /** Reads a settings file as dotenv does, but keeps repeated names. */
 export function listAssignments(source: string): Assignment[] {
+  let line = 1;
+  let counted = 0;
   return [...source.replaceAll(/\r\n?/g, '\n').matchAll(ASSIGNMENT)].map((match) => {
     const [text, name = '', raw = ''] = match;
     const unquoted = raw.trim().replace(/^(["'`])([^]*)\1$/, '$2');
     const value = raw.trim().startsWith('"') ? unquoted.replaceAll('\\n', '\n').replaceAll('\\r', '\r') : unquoted;
     const cutOff = /^(?:#\S*)?/.exec(/\s$/.test(raw) ? '' : match.input.slice(match.index + text.length))![0];
-    return { name, value, text: text.trim(), cutOff };
+    const start = match.index + text.search(/\S/);
+    line += match.input.slice(counted, start).split('\n').length - 1;
+    counted = start;
+    return { name, value, text: text.trim(), cutOff, line };
   });
 }
 

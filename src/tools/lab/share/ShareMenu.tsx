@@ -6,23 +6,37 @@ import { download } from '#ui/download.ts';
 import { fetchCode } from '#ui/fetch-code.ts';
 import { LeftOut } from './LeftOut.tsx';
 import { encodeLink } from './link.ts';
-import type { Omission } from './prepare-files.ts';
+import type { Findings } from './prepare-files.ts';
 
 interface ShareMenuProps {
   readonly spec: RunSpec;
+  /** Changes when another program is opened. */
+  readonly generation: number;
   readonly onError: (error: unknown) => void;
 }
 
-/** Copies a link without the program's secrets, or downloads its files whole. */
-export function ShareMenu({ spec, onError }: ShareMenuProps): ReactNode {
-  const [checked, setChecked] = useState<{ files: readonly ProgramFile[]; omissions: readonly Omission[] }>();
+/** Copies a link without the secrets that the sender hasn't chosen to keep, or downloads the files whole. */
+export function ShareMenu({ spec, generation, onError }: ShareMenuProps): ReactNode {
+  const [checked, setChecked] = useState<{ files: readonly ProgramFile[]; findings: Findings }>();
+  const [choices, setChoices] = useState({ generation, values: [] as readonly string[] });
+  const kept = new Set(choices.generation === generation ? choices.values : []);
+
+  function toggle(value: string): void {
+    setChoices({
+      generation,
+      values: kept.has(value) ? [...kept].filter((other) => other !== value) : [...kept, value],
+    });
+  }
 
   async function prepare(): Promise<RunSpec> {
     const { prepareFiles } = await import('./prepare-files.ts').catch(() => {
       throw new Error('The link could not be checked for secrets. Check your connection and reload the page.');
     });
-    const { files, omissions } = prepareFiles(spec.files);
-    setChecked({ files: spec.files, omissions });
+    const { files, ...findings } = prepareFiles(spec.files, kept);
+    setChecked({ files: spec.files, findings });
+    // A value that has left the list starts unticked if it comes back.
+    const listed = new Set(findings.suspects.map(({ value }) => value));
+    setChoices((latest) => ({ ...latest, values: latest.values.filter((value) => listed.has(value)) }));
     return { ...spec, files };
   }
 
@@ -36,9 +50,13 @@ export function ShareMenu({ spec, onError }: ShareMenuProps): ReactNode {
 
   return (
     <Menu label="Share" onOpen={() => void prepare().catch(onError)}>
-      <CopyText what="link" text={createLink} />
-      <div className="control-label" aria-live="polite">
-        {checked?.files === spec.files && <LeftOut omissions={checked.omissions} />}
+      {/* The key withdraws “Copied”, or the link that is shown instead, once it no longer matches the boxes. */}
+      <CopyText key={JSON.stringify([...kept])} what="link" text={createLink} />
+      <div className="control-label">
+        <LeftOut
+          findings={checked?.files === spec.files ? checked.findings : undefined}
+          choice={{ kept, onToggle: toggle }}
+        />
       </div>
       {spec.files.map((file) => (
         <Button key={file.name} onClick={(event) => downloadFile(file, spec.files, event.currentTarget)}>

@@ -36,12 +36,8 @@ describe('a settings tab', () => {
     'QUEUE_AUTH=auth',
     'QUEUE=prod-us-east-1-order-confirmation-emails-v2',
     'QUEUE=OrderConfirmationEmailsQueue2024',
-    'QUEUE=processingGrandChildren',
     'AUTH_QUEUE=logins',
-    'QUEUE_AUTH=logins',
     'ACCESS_TOKEN=15m',
-    'TENANT=123e4567-e89b-12d3-a456-426614174000',
-    'CLIENT_ID=x9Qp2LmV7rTz4KbN1cWy8A',
     'LOCK_KEY=lock:1',
     'ROTATE_TOKEN="*/5 * * * MON-FRI"',
     'TZ=America/Argentina/ComodRivadavia',
@@ -73,6 +69,14 @@ describe('a settings tab', () => {
     'MAILER=k!9Vx$2p^Tq@7Lm&4z',
     'MAILER=0123456789abcdef0123456789abcdef',
     'HEROKU=123e4567-e89b-12d3-a456-426614174000',
+    'QUEUE_AUTH=swordfish',
+    'REDIS_CACHE_KEY=x9Qp2LmV7rTz4KbN1cWy8A',
+    'WEATHER_APP_ID=0123456789abcdef0123456789abcdef',
+    'SESSION_ID=x9Qp2LmV7rTz4KbN1cWy8A',
+    'VAULT_SECRET_ID=123e4567-e89b-12d3-a456-426614174000',
+    'VAULT_SECRET_ID=swordfish',
+    'MAILER=moltatarauecboppribxdmligmugcqyk',
+    'SIGNER=tiger-lily-moon-Xk29dLq8Zp03MvT7',
   ])('replaces the value of %s', (line) => {
     expect(shareSetting(line)).toMatch(/^(?:SG\.)?removed-\dx*$/);
   });
@@ -87,6 +91,7 @@ describe('a settings tab', () => {
       'HOOK=https://hooks.example/services/x9Qp2LmV7rTz4KbN1cWy8A',
       'https://hooks.example/services/removed-1xxxxxxxxxxxxx',
     ],
+    ['HOOK=https://h.example/?id=0123456789abcdef', 'https://h.example/?id=removed-1xxxxxxx'],
     ['REDIS={"port": 6380, "password": "swordfish"}', '{"port":6380,"password":"removed-1"}'],
     ['CREDENTIALS={"id": "ann"}', '{"id":"removed-1"}'],
   ])('replaces only the secret part of %s, so that it still parses', (line, value) => {
@@ -164,6 +169,8 @@ describe('code', () => {
     "if (password === '%') run(); login('%');",
     "// await redis.auth('default', '%');",
     "fetch('https://example.com/?token=%');",
+    "const REDIS_AUTH = '%';",
+    "if (token !== '%') stop();",
   ])('replaces a plain word in %s', (template) => {
     expect(shareCode(template.replaceAll('%', 'swordfish'))).toBe(template.replaceAll('%', 'removed-1'));
   });
@@ -189,6 +196,30 @@ describe('code', () => {
     'REDIS_URL=redis://default:%@db',
   ])('replaces the login in %s', (template) => {
     expect(shareCode(template.replace('%', 'p@ss/word'))).toBe(template.replace('%', 'removed-1'));
+  });
+
+  test.each([
+    ["const authToken = '%';", 'correct-horse-battery-staple'],
+    ["login({ password: '%' });", 'This is my password'],
+    ["login({ password: '%' });", '/open/sesame'],
+    ["login({ password: '%' });", 'MY_SECRET'],
+    ["const REDIS_AUTH = '%';", '48213'],
+    ["const cacheKey = '%';", 'x9Qp2LmV7rTz4KbN1cWy8A'],
+    ["const secretId = '%';", '123e4567-e89b-12d3-a456-426614174000'],
+    ["sign('%');", 'tiger-lily-moon-Xk29dLq8Zp03MvT7'],
+    ["const secret = '%';", 'tiger-lily-moon-Xk29dLq8Zp03MvT7'],
+    ["new postmark.ServerClient('%');", '123e4567-e89b-12d3-a456-426614174000'],
+    ["setApiKey('%');", '123e4567-e89b-12d3-a456-426614174000'],
+    ["init('%');", 'sdk-123e4567-e89b-12d3-a456-426614174000'],
+    ["jwt.sign(claims, '%');", 'x7#Kp2$vLq9!mZ4&wR8@nB5^'],
+    ["jwt.sign(claims, '%');", String.raw`x7#Kp2\\vLq9\'mZ4&wR8@nB5^`],
+    ['hash(`${user}%`);', 'x7#Kp2$vLq9!mZ4&wR8@nB5^'],
+    ["// jwt.sign(claims, '%');", 'x7#Kp2$vLq9!mZ4&wR8@nB5^'],
+    ['JSON.parse(\'{"signer":"%"}\');', 'x7#Kp2$vLq9!mZ4&wR8@nB5^'],
+    ['REDIS_PASSWORD=%\nrun();', '/open/sesame'],
+    ['SESSION_ID=%\nrun();', 'x9Qp2LmV7rTz4KbN1cWy8A'],
+  ])('leaves nothing of the value in %s if it is %s', (template, value) => {
+    expect(shareCode(template.replace('%', () => value)).replace(/removed-1x*/, '%')).toBe(template);
   });
 
   test('replaces a secret in a JSON tab', () => {
@@ -231,12 +262,12 @@ describe('code', () => {
     "const idempotencyKey = '0123456789abcdef0123456789abcdef';",
     "await redis.hget('session:token', 'owner');",
     "// The token is the lock's owner: don't share it.",
-    "const errors = { password: 'Password is required', updatePassword: 'UPDATE users SET hash = $1' };",
-    "const routes = { password: '/account/password', token: '/oauth2/token' }, dependencies = { jsonwebtoken: '^9.0.2' };",
-    "const names = { ROTATE_SECRET: 'ROTATE_SECRET', apiKey: 'x-api-key' }, stamp = format('YYYYMMDDHHmmssSSS');",
-    "enum Q { Auth = 'logins', RefreshToken = 'session-renewals-v2' }",
+    "const dependencies = { jsonwebtoken: '^9.0.2' }, stamp = format('YYYYMMDDHHmmssSSS');",
+    "const releaseToken = `return redis.call('DEL', KEYS[1])`;",
+    "log('bull:{emails}:waiting-children', 'first.last+tag@example.com', '2024-01-30T21:00:00+01:00', '=================');",
+    "log('注文確認メールを送信しましたのでご確認ください', '10,20,30,40,50,60,70,80');",
     "const lifetimes = { accessToken: '15m', refreshToken: '7 days', resetToken: '900000' };",
-    "if (typeof password === 'string' && token !== 'expired') log({ password: '***' });",
+    "if (typeof password === 'string') log({ password: '***' });",
     "const secret = Buffer.from(process.env.SECRET, 'base64');",
     String.raw`url.replace(/(redis:\/\/)[^@]+@/, '$1***@');`,
     "url.replace(new RegExp('redis://[^:]*:[^@]+@'), 'redis://***:***@');",
@@ -244,7 +275,7 @@ describe('code', () => {
     "await redis.eval('local token=ARGV[1] return token', 0, 'UPDATE users SET password=$1');",
     "const x9Qp2LmV7rTz4KbN1cWy8A = counts['processingGrandChildren'];",
     "log('getX509CertificateV2Async', 'ECDHE-RSA-AES128-GCM-SHA256', 'export-20240130T210000Z', 'ZREVRANGEBYSCORE');",
-    "log('123e4567-e89b-12d3-a456-426614174000', 'bull:mail:order-123e4567-e89b-12d3-a456-426614174000');",
+    "log({ orderId: '123e4567-e89b-12d3-a456-426614174000' }, 'bull:mail:order-123e4567-e89b-12d3-a456-426614174000');",
     "add({ user: '507f1f77bcf86cd799439011', price: 'price_1MoBy5LkdIwHu7ixZhnattbh', avatar: '/img/users/A1/b2c3d4e5f6.png' });",
     "log('bull:mail:V1StGXR8_Z5jdHi6B-myT'); const jobId = 'V1StGXR8_Z5jdHi6B-myT';",
     "await redis.evalsha('e0e1f9fabfc9d4800c877a703b823ac0578ff8db', 0);",
@@ -291,7 +322,7 @@ describe('code', () => {
           { name: 'main.ts', source: `${lines.flat().join('')}process.env.TOKEN_TTL_MS;`, startAt: 5 },
           { name: '.env', source: `\nexport TOKEN_TTL_MS = "${number}"\r\n\n` },
         ];
-        expect(prepareFiles(files)).toEqual({ files, omissions: [] });
+        expect(prepareFiles(files)).toEqual({ files, suspects: [], unlisted: 0, omissions: [] });
       }),
     );
   });
@@ -331,9 +362,13 @@ describe('a generated key', () => {
     ['base 36', '0123456789abcdefghijklmnopqrstuvwxyz'],
     ['base 64', '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ+/'],
     ['base 64 for URLs', '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ-_'],
+    ['letters, digits and symbols', '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ!@#$%^&*'],
+    ['printable ASCII', String.fromCharCode(...Array.from({ length: 94 }, (_, index) => 33 + index))],
   ])('of 32 characters of %s is nearly always replaced', (_, alphabet) => {
     const key = fc.string({ unit: fc.constantFrom(...alphabet), minLength: 32, maxLength: 32 });
-    const missed = fc.sample(fc.noBias(key), 500).filter((value) => !shareCode(`use('${value}');`).includes('removed'));
+    const missed = fc
+      .sample(fc.noBias(key), 500)
+      .filter((value) => !shareCode(`use(${JSON.stringify(value)});`).includes('removed'));
     expect(missed.length).toBeLessThan(5);
   });
 
@@ -394,23 +429,10 @@ test('a setting that the runtime reads is kept, so a schedule runs at the same h
   expect((await runSource('', { files: prepareFiles(files).files })).printed).toEqual(['9']);
 });
 
-test('the summary names each kind of removal, and whether it can change the run', () => {
-  const { omissions } = prepareFiles([
-    { name: 'a.js', source: "new Redis('redis://:hunter2@db'); use('x9Qp2LmV7rTz4KbN1cWy8A');" },
-    { name: 'b.js', source: "login('hunter2');" },
-    { name: 'c.js', source: '// Use curl -u with your own login.' },
-  ]);
-  expect(omissions).toEqual([
-    { file: 'a.js', what: 'a value that looks like a key, and URL logins', canChangeRun: true },
-    { file: 'b.js', what: 'copies of secrets that were found elsewhere', canChangeRun: true },
-    { file: 'c.js', what: 'comments that look like credentials', canChangeRun: false },
-  ]);
-});
-
 test('every example and scenario is shared unchanged', async () => {
   for (const name of [...Object.keys(SCENARIOS), ...EXAMPLE_NAMES]) {
     const { files } = (await loadExample(name)).spec;
-    expect(prepareFiles(files)).toEqual({ files, omissions: [] });
+    expect(prepareFiles(files)).toEqual({ files, suspects: [], unlisted: 0, omissions: [] });
   }
 });
 
@@ -441,15 +463,14 @@ await new Queue(process.env.QUEUE, { connection }).add('reset-password', {});`,
   const shared = prepareFiles(files);
 
   test('loses them all, and says what was left out', () => {
-    expect(JSON.stringify(shared)).not.toContain('swordfish');
-    expect(shared.omissions).toEqual([
-      {
-        file: '.env',
-        what: 'the secrets in `REDIS_URL` and `STRIPE_SECRET_KEY`, the unused setting `ADMIN`, and the comments',
-        canChangeRun: true,
-      },
-      { file: 'app.js', what: 'the secret in `password`', canChangeRun: true },
+    expect(JSON.stringify(shared.files)).not.toContain('swordfish');
+    expect(shared.suspects.map(({ start, file, line }) => `${start} ${file}:${line}`)).toEqual([
+      'app .env:2',
+      'swordf… .env:2',
+      'swordf… .env:3',
+      'swordf… app.js:7',
     ]);
+    expect(shared.omissions).toEqual([{ file: '.env', what: 'the unused setting `ADMIN`, and the comments' }]);
   });
 
   test('gives the same run', async () => {
@@ -459,6 +480,6 @@ await new Queue(process.env.QUEUE, { connection }).add('reset-password', {});`,
   });
 
   test('can be shared again without further changes', () => {
-    expect(prepareFiles(shared.files)).toEqual({ files: shared.files, omissions: [] });
+    expect(prepareFiles(shared.files)).toEqual({ files: shared.files, suspects: [], unlisted: 0, omissions: [] });
   });
 });

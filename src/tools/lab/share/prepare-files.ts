@@ -1,66 +1,81 @@
 import { isEnvFile, type ProgramFile } from '#engine/runtime/index.ts';
-import { code, count, list } from '#lib/words.ts';
 import { cleanCode, scanCode } from './secrets/code.ts';
-import type { Cleaned, Removal } from './secrets/placeholders.ts';
+import { Placeholders, type Choices, type Cleaned } from './secrets/placeholders.ts';
 import { cleanSettings, findUsedSettings } from './secrets/settings.ts';
-import { TextCleaner } from './secrets/text.ts';
+import { prefixOf } from './secrets/shapes.ts';
+import { TextScanner } from './secrets/text.ts';
 
+/** A value that is replaced unless the sender keeps it. */
+export interface SuspectValue {
+  readonly value: string;
+  /** Its first few characters. */
+  readonly start: string;
+  /** The file and line, counted from 1, where it is first replaced. */
+  readonly file: string;
+  readonly line: number;
+}
+
+/** What is dropped from a file without a choice, because the run doesn't depend on it. */
 export interface Omission {
   readonly file: string;
   /** Completes “The link leaves out …”. Names are between backticks. */
   readonly what: string;
-  /** False if only comments were left out. */
-  readonly canChangeRun: boolean;
 }
 
-export interface PreparedFiles {
-  readonly files: readonly ProgramFile[];
-  /** One for each file that was changed. */
+export interface Findings {
+  /** The first values, in order, whether or not they were kept. */
+  readonly suspects: readonly SuspectValue[];
+  /** How many more there are. */
+  readonly unlisted: number;
   readonly omissions: readonly Omission[];
 }
 
-const MAX_NAMES = 6;
+export interface PreparedFiles extends Findings {
+  readonly files: readonly ProgramFile[];
+}
 
-/** Returns copies of a program's files without the secrets that can be recognised. See docs/using/links.md. */
-export function prepareFiles(originals: readonly ProgramFile[]): PreparedFiles {
-  const cleaner = new TextCleaner();
+const MAX_LISTED = 50;
+const SHOWN_CHARACTERS = 6;
+
+/**
+ * Returns copies of a program's files without the secrets that can be recognised. See docs/using/links.md.
+ * @param kept the values of the suspects that the sender chose to keep
+ */
+export function prepareFiles(originals: readonly ProgramFile[], kept: ReadonlySet<string> = new Set()): PreparedFiles {
+  const scanner = new TextScanner();
+  const program = originals.map(({ source }) => source).join('\n');
   const isUsed = findUsedSettings(originals.flatMap((file) => (isEnvFile(file) ? [] : file.source)).join('\n'));
-  const scanned = originals.map((file) => (isEnvFile(file) ? file.source : scanCode(file, cleaner)));
-  const clean = (): Cleaned[] =>
-    scanned.map((file) => (typeof file === 'string' ? cleanSettings(file, isUsed, cleaner) : cleanCode(file, cleaner)));
-  const known = cleaner.placeholders.size;
-  let cleaned = clean();
+  const scanned = originals.map((file) => (isEnvFile(file) ? file.source : scanCode(file, scanner)));
+
+  function clean(choices: Choices = new Map()): [Cleaned[], Placeholders] {
+    const placeholders = new Placeholders(scanner.markers, program, choices);
+    const cleaned = scanned.map((file, index) => {
+      const write = placeholders.writerFor(originals[index]!.name);
+      return typeof file === 'string' ? cleanSettings(file, isUsed, scanner, write) : cleanCode(file, scanner, write);
+    });
+    return [cleaned, placeholders];
+  }
+
+  const known = scanner.markers.size;
+  const first = clean();
   // Cleaning finds more secrets, and the text before them may have had copies.
-  if (cleaner.placeholders.size > known) cleaned = clean();
+  const [withoutAny, { places }] = scanner.markers.size > known ? clean() : first;
+  const choices = new Map([...places.keys()].map((value, index) => [value, index < MAX_LISTED && kept.has(value)]));
+  const [cleaned] = kept.size > 0 ? clean(choices) : [withoutAny];
   return {
     files: originals.map((file, index) => ({ ...file, source: cleaned[index]!.source })),
-    omissions: cleaned.flatMap(({ removals }, index) =>
-      removals.length > 0
-        ? { file: originals[index]!.name, what: describe(removals), canChangeRun: removals.some(isNotComment) }
-        : [],
+    suspects: [...places]
+      .slice(0, MAX_LISTED)
+      .map(([value, { file, findLine }]) => ({ value, start: startOf(value), file, line: findLine() })),
+    unlisted: Math.max(0, places.size - MAX_LISTED),
+    omissions: cleaned.flatMap(({ dropped }, index) =>
+      dropped.length > 0 ? { file: originals[index]!.name, what: dropped.join(', and ') } : [],
     ),
   };
 }
 
-const isNotComment = ({ kind }: Removal): boolean => kind !== 'comment' && kind !== 'suspect-comment';
-
-function describe(removals: readonly Removal[]): string {
-  const has = (wanted: Removal['kind']): boolean => removals.some(({ kind }) => kind === wanted);
-  const named = (wanted: Removal['kind'], one: string, several: string): string | false => {
-    const names = [...new Set(removals.flatMap(({ kind, name }) => (kind === wanted && name) || []))].map(code);
-    const shown =
-      names.length > MAX_NAMES + 1 ? [...names.slice(0, MAX_NAMES), `${names.length - MAX_NAMES} more`] : names;
-    return names.length > 0 && `${names.length === 1 ? one : several} ${list(shown)}`;
-  };
-  const keys = new Set(removals.flatMap(({ kind, name }) => (kind === 'key' ? name : []))).size;
-  const parts = [
-    named('value', 'the secret in', 'the secrets in'),
-    keys > 0 && (keys === 1 ? 'a value that looks like a key' : `${count(keys, 'value')} that look like keys`),
-    has('copy') && 'copies of secrets that were found elsewhere',
-    has('login') && 'URL logins',
-    named('unused', 'the unused setting', 'the unused settings'),
-    has('comment') && 'the comments',
-    has('suspect-comment') && 'comments that look like credentials',
-  ].filter((part) => part !== false);
-  return parts.length > 1 ? `${parts.slice(0, -1).join(', ')}, and ${parts.at(-1)}` : parts.join('');
+function startOf(value: string): string {
+  const characters = Array.from(value.replace(/^(?:\s|\\[nr])+(?=\S)/, ''));
+  const length = prefixOf(value).length + SHOWN_CHARACTERS;
+  return characters.slice(0, length).join('') + (characters.length > length ? '…' : '');
 }

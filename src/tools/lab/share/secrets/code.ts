@@ -1,18 +1,20 @@
 /** Replaces the secrets in code, and leaves every other character as it is. */
+import { hasCredential } from '#engine/diagnosis/index.ts';
 import type { ProgramFile } from '#engine/runtime/index.ts';
+import { PLACEHOLDER } from '#lib/url-login.ts';
 import { followsIdName } from './keys.ts';
 import { findOwners, type SyntaxNode } from './owners.ts';
 import { applyEdits, parseCode, type Edit, type ParsedCode, type Range } from './parse.ts';
-import type { Cleaned, Removal } from './placeholders.ts';
+import type { Cleaned, Write } from './placeholders.ts';
 import { isIdName, isSecretInCode, isSecretName } from './recognise.ts';
-import type { TextCleaner } from './text.ts';
+import type { TextScanner } from './text.ts';
 
 interface Literal {
   readonly node: SyntaxNode;
   /** The text between its quotes, which a template has in several runs around its interpolations. */
   readonly runs: readonly Range[];
-  /** The name that makes it a secret. */
-  readonly name: string | undefined;
+  /** Whether the name that holds it makes it a secret. */
+  readonly isNamed: boolean;
   /** Whether it is compared with something that has a secret's name. */
   readonly isCompared: boolean;
 }
@@ -28,9 +30,11 @@ const AUTH_SCHEME = /^(?:bearer|basic|token) (?=\S)|^/i;
 const JOINS = /^\s*\+(?:[^;,+]+\+)?\s*$/;
 /** Stands in for an interpolation, so that a template can be cleaned as one text. */
 const HOLE = '${_}';
+/** The text of a comment's line, without its indent and its markers. */
+const COMMENT_LINE = /^([\t /*]*)(.*)$/gm;
 
-/** Tells the cleaner about each string that a file names as a secret or as an id. */
-export function scanCode(file: ProgramFile, cleaner: TextCleaner): ScannedCode {
+/** Tells the scanner about each string that a file names as a secret or as an id. */
+export function scanCode(file: ProgramFile, scanner: TextScanner): ScannedCode {
   const parsed = parseCode(file);
   const { source, code } = parsed;
   const literals = parsed.strings.map((node) => {
@@ -39,31 +43,32 @@ export function scanCode(file: ProgramFile, cleaner: TextCleaner): ScannedCode {
     const { names: owners, compared, isPart } = findOwners(node, code);
     const names = compared ? [compared] : owners;
     const isLabel = (isPart || runs.length > 1) && LABEL.test(value);
-    const name = isLabel ? undefined : names.find((owner) => isSecretInCode(owner, value));
-    if (name && runs.length === 1) replaceValue(value, name, cleaner);
-    if (name && compared) cleaner.compared.add(value);
-    if (!name && value.length >= 16 && (names.some(isIdName) || followsIdName(code, node.from + 1)))
-      cleaner.keepId(value);
-    return { node, runs, name, isCompared: compared !== undefined && isSecretName(compared) };
+    const isNamed = !isLabel && names.some((owner) => isSecretInCode(owner, value));
+    if (isNamed && runs.length === 1) markValue(value, scanner);
+    if (isNamed && compared) scanner.compared.add(value);
+    if (!isNamed && value.length >= 16 && (names.some(isIdName) || followsIdName(code, node.from + 1)))
+      scanner.keepId(value);
+    return { node, runs, isNamed, isCompared: compared !== undefined && isSecretName(compared) };
   });
   return { ...parsed, literals };
 }
 
-function replaceValue(value: string, name: string, { placeholders }: TextCleaner): string {
+function markValue(value: string, { markers }: TextScanner): string {
   const [scheme] = AUTH_SCHEME.exec(value)!;
-  return scheme + placeholders.replace(value.slice(scheme.length), { kind: 'value', name });
+  return scheme + markers.mark(value.slice(scheme.length));
 }
 
-export function cleanCode({ source, code, literals, spans }: ScannedCode, cleaner: TextCleaner): Cleaned {
+export function cleanCode({ source, code, literals, spans }: ScannedCode, scanner: TextScanner, write: Write): Cleaned {
   const edits: Edit[] = [];
-  const removals: Removal[] = [];
+  let hasSuspectComment = false;
   const cleanRuns = (runs: readonly Range[], kind: 'string' | 'comment' | 'pattern' | 'code' = 'string'): void => {
     const text = runs.map(({ from, to }) => source.slice(from, to)).join(HOLE);
-    const cleaned = cleaner[kind](text);
-    if (cleaned.source === text) return;
-    const texts = runs.length > 1 ? cleaned.source.split(HOLE) : [cleaned.source];
+    const marked = scanner[kind](text);
+    const cleaned = kind === 'comment' ? dropSuspectLines(marked) : marked;
+    hasSuspectComment ||= cleaned !== marked;
+    if (cleaned === text) return;
+    const texts = runs.length > 1 ? cleaned.split(HOLE) : [cleaned];
     edits.push(...runs.map((run, index) => ({ ...run, text: texts[index] ?? '' })));
-    removals.push(...cleaned.removals);
   };
 
   let end = 0;
@@ -77,29 +82,41 @@ export function cleanCode({ source, code, literals, spans }: ScannedCode, cleane
       joined = [];
     }
     end = Math.max(end, node.to);
-    const name = literal.name ?? findRepeatedSecret(literal, source, cleaner);
-    if (name === undefined && isNested) cleanRuns(runs);
-    else if (name === undefined) joined.push(...runs);
-    else
+    if (literal.isNamed || repeatsSecret(literal, source, scanner))
       for (const run of runs) {
         const secret = source.slice(run.from, run.to);
-        const text = runs.length > 1 && LABEL.test(secret) ? secret : replaceValue(secret, name, cleaner);
-        edits.push({ ...run, text });
-        if (text !== secret) removals.push({ kind: 'value', name });
+        if (runs.length === 1 || !LABEL.test(secret)) edits.push({ ...run, text: markValue(secret, scanner) });
       }
+    else if (isNested) cleanRuns(runs);
+    else joined.push(...runs);
   }
   cleanRuns(joined);
   for (const span of spans) cleanRuns([span], span.kind === 'unreadable' ? 'string' : span.kind);
-  return { source: applyEdits(source, edits), removals };
+
+  const written = edits
+    .toSorted((a, b) => a.from - b.from)
+    .map((edit) => ({ ...edit, text: write(edit.text, (secret) => findLine(source, secret, edit.from)) }));
+  return {
+    source: applyEdits(source, written),
+    dropped: hasSuspectComment ? ['comments that look like credentials'] : [],
+  };
 }
 
+/** A comment can't change the run, so a suspect line goes whole. */
+const dropSuspectLines = (comment: string): string =>
+  comment.replaceAll(COMMENT_LINE, (line, start: string, words: string) =>
+    hasCredential(words) ? start + PLACEHOLDER + line.slice(line.trimEnd().length) : line,
+  );
+
+const findLine = (source: string, text: string, from: number): number =>
+  source.slice(0, source.indexOf(text, from)).split(/\r\n?|\n/).length;
+
 /** A string that equals a secret must go on equalling it. A plain word may be a coincidence, unless the code compares it. */
-function findRepeatedSecret({ runs, isCompared }: Literal, source: string, cleaner: TextCleaner): string | undefined {
+function repeatsSecret({ runs, isCompared }: Literal, source: string, scanner: TextScanner): boolean {
   const value = source.slice(runs[0]!.from, runs[0]!.to);
-  const removal = runs.length === 1 ? cleaner.placeholders.removalOf(value) : undefined;
-  if (removal?.kind !== 'value') return undefined;
+  if (runs.length > 1 || !scanner.markers.isKnown(value)) return false;
   const isDistinctive = value.length >= 6 && /[^a-z]/.test(value);
-  return isDistinctive || isCompared || cleaner.compared.has(value) ? removal.name : undefined;
+  return isDistinctive || isCompared || scanner.compared.has(value);
 }
 
 function findRuns(node: SyntaxNode, source: string): Range[] {

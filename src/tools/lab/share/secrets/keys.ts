@@ -1,7 +1,7 @@
 /** Finds generated keys in the text of a string or a comment, whatever holds them. */
-import { withoutPlaceholders, type Cleaned, type Placeholders, type Removal } from './placeholders.ts';
+import { withoutStandIns, type Markers } from './markers.ts';
 import { isIdName } from './recognise.ts';
-import { hasServicePrefix, isKey, looksGenerated, withoutPrefix } from './shapes.ts';
+import { hasServicePrefix, isGeneratedPassword, isKey, looksGenerated, withoutLeadingWords } from './shapes.ts';
 
 /** An escape, such as `\n` or `%20`, is matched on its own, so that no word starts inside it. */
 const ESCAPE = String.raw`\\(?:u\{?[\da-fA-F]{4,5}|x[\da-fA-F]{2}|.)|%[\dA-F]{2}`;
@@ -21,6 +21,10 @@ const KNOWN_FORM = new RegExp(
 /** Base 64 can contain slashes, but a run of them that starts in a host or a path is only a path. */
 const BASE_64 = new RegExp(String.raw`${ESCAPE}|(?<![\w+/.-]|:(?=//))[A-Za-z\d+/]{20,}={0,2}(?![\w.-])`, 'g');
 const WORD = new RegExp(String.raw`${ESCAPE}|[\w+-]{16,}`, 'g');
+/** All of a string, or all of the text between a template's interpolations. */
+const WHOLE_STRING = /(?<=^|\$\{_\})(?:(?!\$\{_\})\S){16,128}(?=$|\$\{_\})/g;
+/** A string inside JSON, or inside code that was commented out. */
+const QUOTED = /(?<=(?:^|[\s:=,([])\\?["'])(?:(?!\$\{_\})[^\s"'\\]){16,128}(?=\\?["'])/g;
 /** The name in front of a value, as in `"id": "`, `?id=`, `commit ` or `getJob('`. */
 const NAME_BEFORE = /(?<=([\w-]{1,50})[\\"'`\]]{0,3}\s{0,9}(?:[:(/\s]|[!=]{1,3}|(?<=evalsha["']),)[\s\\"'`]{0,20})/iy;
 
@@ -32,7 +36,7 @@ export function followsIdName(text: string, position: number): boolean {
 
 /** The words of an id that could be mistaken for keys, here or wherever else the program repeats them. */
 export const listIdWords = (id: string): string[] =>
-  [BASE_64, WORD].flatMap((pattern) => id.match(pattern) ?? []).map(withoutPrefix);
+  [BASE_64, WORD].flatMap((pattern) => id.match(pattern) ?? []).map(withoutLeadingWords);
 
 function isBase64Key(run: string): boolean {
   // A path such as `users/507f1f77bcf86cd799439011/avatar` has whole words or ids between its slashes.
@@ -41,25 +45,22 @@ function isBase64Key(run: string): boolean {
 }
 
 /** @param ids words that stay, from {@link listIdWords} */
-export function replaceKeys(text: string, placeholders: Placeholders, ids: ReadonlySet<string>): Cleaned {
-  const removals: Removal[] = [];
-  // Most strings are too short to hold a key, and this saves three searches of each.
-  if (!/[\w+/.-]{16}|\d[/:]/.test(text)) return { source: text, removals };
-  const replace = (key: string): string => {
-    const placeholder = placeholders.replace(key, { kind: 'key' });
-    if (placeholder !== key) removals.push(placeholders.removalOf(key)!);
-    return placeholder;
-  };
-  const replaceIf =
+export function markKeys(text: string, markers: Markers, ids: ReadonlySet<string>): string {
+  // Most strings are too short to hold a key, and this saves four searches of each.
+  if (!/\S{16}|\d[/:]/.test(text)) return text;
+  const markIf =
     (isCandidate: (word: string) => boolean) =>
     (word: string, position: number, whole: string): string => {
-      if (!isCandidate(withoutPlaceholders(word))) return word;
-      const isId = !hasServicePrefix(word) && (ids.has(withoutPrefix(word)) || followsIdName(whole, position));
-      return isId ? word : replace(word);
+      if (!isCandidate(withoutStandIns(word))) return word;
+      const isId = !hasServicePrefix(word) && (ids.has(withoutLeadingWords(word)) || followsIdName(whole, position));
+      return isId ? word : markers.mark(word);
     };
-  const source = text
-    .replaceAll(KNOWN_FORM, replace)
-    .replaceAll(BASE_64, replaceIf(isBase64Key))
-    .replaceAll(WORD, replaceIf(isKey));
-  return { source, removals };
+  const markPassword = (value: string): string =>
+    isGeneratedPassword(withoutStandIns(value)) ? markers.mark(value) : value;
+  return text
+    .replaceAll(WHOLE_STRING, markPassword)
+    .replaceAll(QUOTED, markPassword)
+    .replaceAll(KNOWN_FORM, (key) => markers.mark(key))
+    .replaceAll(BASE_64, markIf(isBase64Key))
+    .replaceAll(WORD, markIf(isKey));
 }

@@ -27,6 +27,8 @@ export interface ParsedCode {
 }
 
 const REGEXP_CALL = /(?<=\bRegExp\(\s*(?:String\.raw)?)/y;
+/** A pasted setting whose value starts with a slash is not a regular expression. */
+const SETTING_VALUE = /(?<=^(?:export )?[A-Z][A-Z\d_]*=)/my;
 
 /** Parses JavaScript, TypeScript or JSON, even with syntax errors. */
 export function parseCode({ name: fileName, source }: ProgramFile): ParsedCode {
@@ -60,7 +62,8 @@ export function parseCode({ name: fileName, source }: ProgramFile): ParsedCode {
         const { name, from, to } = cursor;
         const isString = name === 'String' || name === 'TemplateString';
         REGEXP_CALL.lastIndex = from;
-        if (name === 'RegExp' || (isString && REGEXP_CALL.test(source))) {
+        SETTING_VALUE.lastIndex = from;
+        if ((name === 'RegExp' && !SETTING_VALUE.test(source)) || (isString && REGEXP_CALL.test(source))) {
           skipTo(from, to);
           spans.push({ kind: 'pattern', from, to });
           return false;
@@ -80,11 +83,11 @@ export function parseCode({ name: fileName, source }: ProgramFile): ParsedCode {
   return { source, code: applyEdits(source, blanks), strings, spans };
 }
 
-/** @param edits must not overlap */
+/** @param edits in order, and not overlapping */
 export function applyEdits(source: string, edits: readonly Edit[]): string {
   let result = '';
   let end = 0;
-  for (const { from, to, text } of edits.toSorted((a, b) => a.from - b.from)) {
+  for (const { from, to, text } of edits) {
     result += source.slice(end, from) + text;
     end = to;
   }

@@ -1,42 +1,63 @@
 import { hasCredential } from '#engine/diagnosis/index.ts';
 import { isReadByRuntime, listAssignments, type Assignment } from '#engine/runtime/index.ts';
 import { replaceLogins } from '#lib/url-login.ts';
-import type { Cleaned, Removal } from './placeholders.ts';
-import { isIdName, isSecretSetting } from './recognise.ts';
-import { hasGeneratedPart, UUID } from './shapes.ts';
-import type { TextCleaner } from './text.ts';
+import { code, list } from '#lib/words.ts';
+import { withoutStandIns } from './markers.ts';
+import type { Cleaned, Write } from './placeholders.ts';
+import { isSecretSetting } from './recognise.ts';
+import { hasGeneratedPart } from './shapes.ts';
+import type { TextScanner } from './text.ts';
 
 const URL_START = /^[\w+.:-]+:\/\//;
 const ACCESS_PARAMETER = /(?<=[?&;,](?:key|sig|signature|password)=)[^&#;,]+/gi;
+const URL_PART = /[\w+%-]{16,}/g;
+const MAX_NAMES = 6;
+
+type WriteValue = (marked: string) => string;
 
 /** Returns a test of whether a program's code mentions a setting, or the runtime reads it. */
-export function findUsedSettings(code: string): (name: string) => boolean {
-  const words = new Set(code.match(/\w+/g));
-  return (name) => isReadByRuntime(name) || (/\W/.test(name) ? code.includes(name) : words.has(name));
+export function findUsedSettings(source: string): (name: string) => boolean {
+  const words = new Set(source.match(/\w+/g));
+  return (name) => isReadByRuntime(name) || (/\W/.test(name) ? source.includes(name) : words.has(name));
 }
 
 /** Drops the comments of a settings file and its unused settings, and replaces the secrets. */
-export function cleanSettings(source: string, isUsed: (name: string) => boolean, cleaner: TextCleaner): Cleaned {
+export function cleanSettings(
+  source: string,
+  isUsed: (name: string) => boolean,
+  scanner: TextScanner,
+  write: Write,
+): Cleaned {
   const assignments = listAssignments(source);
-  const removals: Removal[] = [];
+  const unused = new Set<string>();
+  let hasComments = countVisible(source) > countVisible(assignments.map(({ text }) => text).join(''));
   const lines = assignments.flatMap((assignment) => {
-    const { name, text } = assignment;
-    // What is dropped is searched too, because the code may repeat its secrets.
-    const value = cleanAssignment(assignment, cleaner);
-    if (!isUsed(name)) {
-      // Lines of an unquoted key can end in `=`, which makes them look like settings.
-      removals.push(hasGeneratedPart(name) ? { kind: 'comment' } : { kind: 'unused', name });
-      return [];
+    const { name, text, line } = assignment;
+    const value = findWholeValue(assignment);
+    if (isUsed(name)) {
+      const cleaned = cleanValue(name, value, scanner, (marked) => write(marked, () => line));
+      return cleaned === value ? text : `${name}=${quote(cleaned)}`;
     }
-    if (value === assignment.value) return text;
-    removals.push({ kind: 'value', name });
-    return `${name}=${quote(value)}`;
+    // What is dropped is searched too, because the code may repeat its secrets.
+    cleanValue(name, value, scanner, (marked) => marked);
+    // Lines of an unquoted key can end in `=`, which makes them look like settings.
+    if (hasGeneratedPart(name)) hasComments = true;
+    else unused.add(name);
+    return [];
   });
   // The comments are dropped too, so this only records their secrets.
-  for (const comment of source.match(/^[\t ]*#.*/gm) ?? []) cleaner.string(comment);
-  if (countVisible(source) > countVisible(assignments.map(({ text }) => text).join('')))
-    removals.push({ kind: 'comment' });
-  return { source: removals.length > 0 ? lines.map((line) => `${line}\n`).join('') : source, removals };
+  for (const comment of source.match(/^[\t ]*#.*/gm) ?? []) scanner.string(comment);
+  const isChanged = hasComments || assignments.some(({ text }, index) => text !== lines[index]);
+  return {
+    source: isChanged ? lines.map((line) => `${line}\n`).join('') : source,
+    dropped: [...(unused.size > 0 ? [describeUnused([...unused])] : []), ...(hasComments ? ['the comments'] : [])],
+  };
+}
+
+function describeUnused(names: readonly string[]): string {
+  const shown = names.length > MAX_NAMES + 1 ? names.slice(0, MAX_NAMES) : names;
+  const more = shown.length < names.length ? [`${names.length - shown.length} more`] : [];
+  return `the unused ${names.length === 1 ? 'setting' : 'settings'} ${list([...shown.map(code), ...more])}`;
 }
 
 const countVisible = (text: string): number => text.replaceAll(/\s/g, '').length;
@@ -46,34 +67,36 @@ function quote(value: string): string {
   return mark ? mark + value + mark : value;
 }
 
-function cleanAssignment({ name, value, cutOff }: Assignment, cleaner: TextCleaner): string {
-  // A `#` in a password ends the value before its `@`, which would hide the login.
+/** A `#` in a password ends the value before its `@`, which would hide the login. */
+function findWholeValue({ value, cutOff }: Assignment): string {
   const isCutLogin = cutOff.includes('@') && !value.includes('@') && replaceLogins(value + cutOff) !== value + cutOff;
-  return cleanValue(name, isCutLogin ? value + cutOff : value, cleaner);
+  return isCutLogin ? value + cutOff : value;
 }
 
-function cleanValue(name: string, value: string, cleaner: TextCleaner): string {
-  const replace = (secret: string): string => cleaner.placeholders.replace(secret, { kind: 'value', name });
-  const json = cleanJson(name, value, cleaner);
-  if (json !== undefined) return json;
-  if (isIdName(name)) cleaner.keepId(value);
+const cleanValue = (name: string, value: string, scanner: TextScanner, write: WriteValue): string =>
+  cleanJson(name, value, scanner, write) ?? write(markValue(name, value, scanner));
+
+function markValue(name: string, value: string, scanner: TextScanner): string {
+  const mark = (secret: string): string => scanner.markers.mark(secret);
   // This also finds the password inside a value that is then replaced whole.
-  const { source } = cleaner.string(value);
-  if (isSecretSetting(name, value) || value.includes('PRIVATE KEY')) return replace(value);
+  const marked = scanner.string(value);
+  if (isSecretSetting(name, value) || value.includes('PRIVATE KEY')) return mark(value);
   // A URL must stay valid, so only its secret parts are replaced.
-  if (URL_START.test(value)) return source.replaceAll(ACCESS_PARAMETER, replace).replaceAll(UUID, replace);
-  if (/^[^\s:@]*:\S+@[\w(]/.test(value) || hasCredential(value)) return replace(value);
-  return hasGeneratedPart(value) && !isIdName(name) ? replace(value) : source;
+  if (URL_START.test(value))
+    return marked
+      .replaceAll(ACCESS_PARAMETER, mark)
+      .replaceAll(URL_PART, (part) => (hasGeneratedPart(withoutStandIns(part)) ? mark(part) : part));
+  return /^[^\s:@]*:\S+@[\w(]/.test(value) || hasCredential(value) || hasGeneratedPart(value) ? mark(value) : marked;
 }
 
 /** Cleans each string in a JSON object or array, so that the code can still parse it. Returns undefined for other text. */
-function cleanJson(name: string, text: string, cleaner: TextCleaner): string | undefined {
+function cleanJson(name: string, text: string, scanner: TextScanner, write: WriteValue): string | undefined {
   if (!/^\s*[[{]/.test(text)) return undefined;
   let isChanged = false;
   try {
     const cleaned: unknown = JSON.parse(text, (key, value: unknown) => {
       if (typeof value === 'object' || typeof value === 'boolean') return value;
-      const result = cleanValue(isSecretSetting(name, String(value)) ? name : key, String(value), cleaner);
+      const result = cleanValue(isSecretSetting(name, String(value)) ? name : key, String(value), scanner, write);
       if (result === String(value)) return value;
       isChanged = true;
       return result;

@@ -26,7 +26,10 @@ const SERVICE_PREFIX =
 /** Words in front of a generated part, as in `order-…`. */
 const WORD_PREFIX = /^(?:[a-z]{2,12}[_-]){1,3}/;
 
-export const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi;
+/** A URL or JSON, whose parts are judged one by one. */
+const STRUCTURED = /^[\w+.-]+:\/\/|^[[{]+\\?"/;
+
+const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/i;
 /** A MongoDB ObjectId, a ULID, or the id of one of Stripe's objects. */
 const GENERATED_ID =
   /(?:^|[_-])(?:[56][\da-f]{23}|0[0-7][\dA-HJKMNP-TV-Z]{24})$|^(?:acct|ch|cus|evt|in|order|pi|pm|price|sub|txn|user)_/;
@@ -37,7 +40,10 @@ export function looksGenerated(whole: string): boolean {
   const text = whole.slice(0, 200);
   if (text.length < 16 || !LONG_PIECE.test(text) || DATE_FORMAT.test(text)) return false;
   if (/^(?=.*[a-f])(?=.*\d)[\da-f]+$/i.test(text)) return true;
-  if (/[A-Z].*[A-Z]/.test(text) && CAMEL_CASE.test(text)) return false;
+  return !(/[A-Z].*[A-Z]/.test(text) && CAMEL_CASE.test(text)) && hasRarePairs(text);
+}
+
+function hasRarePairs(text: string): boolean {
   let common = 0;
   let rare = 0;
   for (let at = 0; at < text.length - 1; at += 1) {
@@ -50,24 +56,60 @@ export function looksGenerated(whole: string): boolean {
   return rare >= 7 && rare >= 0.4 * (rare + common);
 }
 
-/** Whether any part of a text may be a key. This includes ids, so it is for values whose name or place is suspect. */
+/** Whether any part of a text may be a key. This includes ids and unusual words, so it is for values whose name or place is suspect. */
 export const hasGeneratedPart = (text: string): boolean =>
-  text.search(UUID) !== -1 ||
-  /\d{20}/.test(text) ||
-  text.split(/\s/).some((word) => isKey(word) || looksGenerated(word) || hasJumbledCase(word));
+  (text.match(/\S{16,}/g) ?? []).some(
+    (token) =>
+      isKey(token) ||
+      looksGenerated(token) ||
+      isGeneratedPassword(token) ||
+      hasJumbledCase(token) ||
+      token.split(/[\W_]/).some(isUnlikeWords),
+  );
 
-/** Recognises a short key in base 64, whose case changes every letter or two. */
-const hasJumbledCase = (word: string): boolean =>
-  word.length >= 16 &&
-  /[a-z]/.test(word) &&
-  6 * (word.match(/[a-z\d][A-Z](?![a-z]{2})/g)?.length ?? 0) >= word.length - 6;
+/** Splits a name in any case into its words and numbers. */
+export const wordsOf = (name: string): string[] => name.match(/[A-Z]?[a-z]+|[A-Z]+(?![a-z])|\d+/g) ?? [];
+
+/** Recognises base 64 and generated passwords, whose case changes every letter or two. */
+function hasJumbledCase(token: string): boolean {
+  if (!/[a-z]/.test(token) || !/[a-z\d][A-Z]/.test(token)) return false;
+  const words = wordsOf(token);
+  const changes = token.match(/[a-z\d][A-Z](?![a-z]{2})/g)?.length ?? 0;
+  return words.join('').length < 3 * words.length || 6 * changes >= token.length - 6;
+}
+
+/** Words have about five letters, and over a third of those are vowels. */
+function isUnlikeWords(piece: string): boolean {
+  const { length } = piece;
+  if (/^\d*$/.test(piece)) return length >= 20;
+  const words = wordsOf(piece);
+  if (length < 16) return length >= 10 && length < 2.6 * words.length;
+  if (length < 3.4 * words.length || /\d\D+\d/.test(piece) || words.some((word) => word.length >= 24)) return true;
+  return (piece.match(/[aeiouy]/gi)?.length ?? 0) < 0.27 * length;
+}
 
 /** Whether a word is a generated key, whatever holds it. */
 export function isKey(word: string): boolean {
-  if (hasServicePrefix(word)) return true;
+  if (hasServicePrefix(word) || UUID.test(word)) return true;
   // Code that generates ids often lists the characters that it picks from.
   const isAlphabet = /abcdef|012345|234567|bcdfgh/i.test(word) && new Set(word).size === word.length;
-  return !isAlphabet && !GENERATED_ID.test(word) && looksGenerated(word.replaceAll(UUID, '').replace(WORD_PREFIX, ''));
+  if (isAlphabet || GENERATED_ID.test(word)) return false;
+  const body = withoutLeadingWords(word);
+  // Hyphens and underscores can break a key into pieces that are as short as words.
+  return looksGenerated(body) || (/[_-]/.test(body) && hasJumbledCase(body) && hasRarePairs(body.slice(0, 200)));
+}
+
+export const withoutLeadingWords = (word: string): string => word.replace(WORD_PREFIX, '');
+
+/** Whether a text without spaces is from a password generator, whose punctuation leaves no long word to judge. */
+export function isGeneratedPassword(text: string): boolean {
+  if (!/^[!-~]{16,}$/.test(text) || STRUCTURED.test(text)) return false;
+  // A generator mixes kinds of character, and seldom repeats one.
+  const start = text.slice(0, 24);
+  const kinds = [/[a-z]/, /[A-Z]/, /\d/].filter((kind) => kind.test(text)).length;
+  if (kinds < 2 || new Set(start).size < 0.6 * start.length || !hasRarePairs(text.slice(0, 200))) return false;
+  // Names, paths, Redis keys and base 64 have punctuation too, so theirs alone is not enough.
+  return /[^\w/.:+=-]|=[^=]/.test(text) || (/^[\w-]*\.[\w.-]*$/.test(text) && hasJumbledCase(text));
 }
 
 /** Whether a word starts as a well-known service's keys do, and doesn't go on like a name, as `sk-daily-report` does. */
@@ -77,13 +119,8 @@ export function hasServicePrefix(word: string): boolean {
   return /_(?:live|test)_$/.test(prefix) || /[\dA-Z]{2}|[a-z]\d|[a-z]{20}/.test(word.slice(prefix.length));
 }
 
-/** Returns the start of a long key that only says what kind it is, such as `sk_live_`, or ''. */
-export function prefixOf(key: string): string {
-  if (hasServicePrefix(key)) return SERVICE_PREFIX.exec(key)![0];
-  const words = WORD_PREFIX.exec(key)?.[0] ?? '';
-  // The first words of a passphrase are part of the secret.
-  return looksGenerated(key.slice(words.length)) ? words : '';
-}
+/** Returns the start of a key that only says which service it is for, such as `sk_live_`, or ''. */
+export const prefixOf = (key: string): string => (hasServicePrefix(key) ? SERVICE_PREFIX.exec(key)![0] : '');
 
 export const withoutPrefix = (key: string): string => key.slice(prefixOf(key).length);
 
