@@ -15,10 +15,11 @@ const PRIVATE_LINES = [
   `ACL SETUSER ann on >${SECRET}`,
   `HELP ${SECRET}`,
   `1706648460.123456 [0 127.0.0.1:5000] "AUTH" "${SECRET}"`,
-  `RPUSH emq:mail:wait more -a ${SECRET}`,
+  `RPUSH emq:mail:wait more | redis-cli -a ${SECRET}`,
   `redis-cli -a ${SECRET} PING`,
   `KEYS bull:* | xargs redis-cli -a ${SECRET} DEL`,
   `redis-cli KEYS '*' -a ${SECRET}`,
+  `set -x REDISCLI_AUTH ${SECRET}`,
   `set REDIS_PASSWORD=${SECRET} && node app.js`,
 ];
 const LINES = ['RPUSH emq:mail:wait mine', ...PRIVATE_LINES, 'ZADD mistake'];

@@ -25,7 +25,7 @@ export type {
   Step,
 } from './scenario.ts';
 export { clockAction, commandAction, encodeSession, noteAction } from './session-link.ts';
-export { isDisguisedShellLine, shareSession } from './share-session.ts';
+export { hasMisplacedLogin, isDisguisedShellLine, shareSession } from './share-session.ts';
 export { isShareable, LEFT_OUT, passesForData } from './shareable.ts';
 export { SHELL_ADVICE } from './shell-syntax.ts';
 export { TimeMachine, type View } from './time-machine.ts';

@@ -6,6 +6,8 @@ import {
   isHelp,
   isHttp,
   refusalOf,
+  splitArgs,
+  toBytes,
   transactionCommands,
   type Callable,
 } from '#engine/redis/index.ts';
@@ -13,6 +15,7 @@ import { count } from '#lib/words.ts';
 import type { Action } from './action.ts';
 import { commandAction, noteAction } from './session-link.ts';
 import { isShareable, LEFT_OUT, passesForData } from './shareable.ts';
+import { hasLoginOption } from './shell-syntax.ts';
 
 /** Only the signatures, so that sharing needn't load Lua. A test compares them with the real commands. */
 export const SCRIPT_SIGNATURES: Readonly<Record<string, Callable>> = {
@@ -32,11 +35,16 @@ export const SCRIPT_SIGNATURES: Readonly<Record<string, Callable>> = {
   },
 };
 
-const ON_DATA = { ...dataCommands, ...transactionCommands, ...SCRIPT_SIGNATURES };
+const SCRIPTS_AND_TRANSACTIONS = { ...transactionCommands, ...SCRIPT_SIGNATURES };
 const KNOWN = { ...commands, ...connectionCommands, ...SCRIPT_SIGNATURES };
 
-/** Whether a typed line is a shell command that must stay out of a session, because {@link shareSession} would share it. */
-export const isDisguisedShellLine = (line: string): boolean => passesForData(line, ON_DATA);
+/** Whether a typed line has a redis-cli login that must stay out of a session, because {@link shareSession} would share it. */
+export const isDisguisedShellLine = (line: string): boolean =>
+  passesForData(line, dataCommands, SCRIPTS_AND_TRANSACTIONS);
+
+/** The same test for the command of a redis-cli call, which reads no options after the command's name. */
+export const hasMisplacedLogin = (command: string): boolean =>
+  hasLoginOption(command) && isShareable(splitArgs(toBytes(command)) ?? [], dataCommands, SCRIPTS_AND_TRANSACTIONS);
 
 /** A playground session as others may see it. Notes replace the lines that aren't shareable, and the keys are the same. */
 export function shareSession(log: readonly Action[]): Action[] {
@@ -63,9 +71,9 @@ export function shareSession(log: readonly Action[]): Action[] {
 function wordsToShare(words: readonly string[], isInTransaction: boolean): readonly string[] {
   const name = words[0]?.toLowerCase() ?? '';
   // The shell has a `watch` too, and the call that it repeats may log in.
-  if (name === 'watch' && words.some((word) => word.includes('redis-cli'))) return [];
+  if (name === 'watch' && (words[1]?.startsWith('-') || words.some((word) => word.includes('redis-cli')))) return [];
   // A command's name on its own, such as RESET, has nothing to hide.
-  if (isShareable(words, words.length === 1 ? KNOWN : ON_DATA)) return words;
+  if (isShareable(words, dataCommands, words.length === 1 ? KNOWN : SCRIPTS_AND_TRANSACTIONS)) return words;
   // A new connection forgets its database, transaction and watched keys.
   if (name === 'quit' || isHttp(name)) return ['QUIT', LEFT_OUT];
   if (!isInTransaction || isHelp(name)) return [];

@@ -1,13 +1,14 @@
 /** Recognises a shell's syntax in a line that Redis would read as data. Anything in quotes is always data. */
 
-/** Why a line with a shell's syntax was not run. It follows a colon. */
+/** Why a line that logs in to redis-cli was not run. It follows a colon. */
 export const SHELL_ADVICE =
-  'this looks like a shell command or a login, which Redis would read as data. Keep only the Redis command, or put the data in quotes.';
+  'Redis would read this redis-cli login as data, and a link would then share it. Keep only the Redis command, or put the data in quotes.';
 
 const QUOTED = /"(?:\\[^]|[^"\\])*"|'(?:\\'|\\(?!')|[^'\\])*'/g;
 /** A bound of a lexicographic range often ends in a separator, as in `[user: (user;`. */
 const BOUND = /(?<=\s)[[(]\S*/g;
 const LOGIN = /\s(?:(?:-a|--pass|--password|--user)[\s=]+\S|-u\s+(?:"|\w+:\/\/))/;
+const CLI = /\b(?:redis\d?|valkey|keydb)-cli(?:\.exe)?(?=\s)/;
 
 /** The repetitions inside a word are bounded, so that a long paste takes linear time. */
 const SHELL_SYNTAX = [
@@ -23,8 +24,8 @@ const SHELL_SYNTAX = [
   /\s[\d&]?(?:>>?|<|<<<?)\s*[a-z"/~.$&][^\s<>]*$/i,
   // A command substitution.
   /\$\(|`[a-z]\S{0,99}\s/i,
-  // The shell has a `watch` too.
-  /^watch\s+-/,
+  // The fish shell has a `set` too, as in `set -x NAME value`.
+  /^set\s+-/,
 ];
 
 /** Whether a typed line has an operator, a redirection, a substitution or a login option outside its quotes. */
@@ -35,3 +36,10 @@ export function hasShellSyntax(line: string): boolean {
 
 /** Whether a typed line has one of redis-cli's login options outside its quotes. */
 export const hasLoginOption = (line: string): boolean => LOGIN.test(line.replaceAll(QUOTED, '"'));
+
+/** Whether a typed line calls redis-cli with a login, outside its quotes. */
+export function hasCliLogin(line: string): boolean {
+  const bare = line.replaceAll(QUOTED, '"');
+  const call = bare.search(CLI);
+  return call !== -1 && (LOGIN.test(bare.slice(call)) || bare.includes('REDISCLI_AUTH='));
+}

@@ -5,7 +5,6 @@ import {
   Budget,
   encodeCommand,
   ErrorReply,
-  formatCommand,
   grouped,
   isHelp,
   isRedisCommand,
@@ -21,6 +20,7 @@ import {
   type Reply,
 } from '#engine/redis/index.ts';
 import { rebuild, type Action } from '#engine/replay/index.ts';
+import { formatLine } from './format-line.ts';
 import type { TableEntry } from './help.ts';
 import { findPitfall } from './pitfalls.ts';
 import { shorten } from './text.ts';
@@ -224,7 +224,7 @@ export function cliScript(redis: Redis, now: number): string {
   let room = MAX_SCRIPT_BYTES;
   const lines = commands.flatMap((words) => {
     room -= words.reduce((bytes, word) => bytes + word.length, 0);
-    return room < 0 ? [] : [`${formatCommand(words)}\n`];
+    return room < 0 ? [] : [`${formatLine(words)}\n`];
   });
   const left = commands.length - lines.length;
   return (

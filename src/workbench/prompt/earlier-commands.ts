@@ -1,4 +1,4 @@
-import { formatCommand } from '#engine/redis/index.ts';
+import { formatLine } from './format-line.ts';
 import type { CliSession } from './session.ts';
 
 /** What is longer is run when it is pasted, and not offered again: a field is not the place for it. */
@@ -63,5 +63,5 @@ function asTyped(commands: readonly (readonly string[])[]): string[] {
   return commands
     .slice(-MAX_RECALLED)
     .filter((words) => words.join(' ').length <= MAX_CHARS)
-    .map(formatCommand);
+    .map(formatLine);
 }

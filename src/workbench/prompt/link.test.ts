@@ -125,9 +125,8 @@ test.each([
   `redis-cli KEYS '*' -a hunter2`,
   'redis-cli -h db DEL a -a hunter2',
   'redis-cli -a x PING && redis-cli RPUSH l a --pass hunter2',
-  'echo "DEL a -a hunter2" | redis-cli',
-  '$ set X=hunter2&& node',
-  '127.0.0.1:6379> DEL a -a hunter2',
+  '$ set X=hunter2 && node',
+  '127.0.0.1:6379> DEL a | redis-cli -a hunter2',
   'watch -n 1 curl -u ann:hunter2 db',
 ])('the shell command %s stays out of the link, which gives the same keys', (line) => {
   for (const lines of [[line], ['MULTI', 'INCR n', line, 'EXEC']]) {
@@ -137,9 +136,9 @@ test.each([
   }
 });
 
-test('a shell command that would write is given back with the reason', () => {
-  const text = 'SET a 1\nRPUSH l a | b';
-  expect(readLines(text)).toEqual({ commands: [], problem: expect.stringMatching(/Line 2: .*shell/), rest: text });
+test('a redis-cli login that would be data is given back with the reason', () => {
+  const text = 'SET a 1\nDEL a | xargs redis-cli -a b DEL';
+  expect(readLines(text)).toEqual({ commands: [], problem: expect.stringMatching(/Line 2: .*login/), rest: text });
 });
 
 test.each([...DATA_LINES, `EVAL "local a = 1; return a > 0 and redis.call('INCR', 'e')" 0`])(
@@ -153,6 +152,11 @@ test.each([
 ])('runs and shares the quoted data in %s', (line) =>
   expect(received(typed([line]))).toEqual(logOf(['RPUSH l -a b | c ; d'])),
 );
+
+test.each(['RENAME a; c', 'LSET l 0 $(date)'])('shares %s, which fails only without the key', (line) => {
+  const log = typed(['SET a; 1', 'RPUSH l x', line]);
+  expect(received(log)).toEqual(log);
+});
 
 test('a link that already holds a password opens unchanged', () => {
   expect(decodeSession('3.AUTH+hunter2._end').log).toEqual(logOf(['AUTH hunter2']));

@@ -1,6 +1,6 @@
 import { parseCliArguments, shellWords, splitPrompt } from '#engine/diagnosis/index.ts';
 import { formatCommand, quote, toBytes } from '#engine/redis/index.ts';
-import { isDisguisedShellLine, SHELL_ADVICE } from '#engine/replay/index.ts';
+import { hasMisplacedLogin, SHELL_ADVICE } from '#engine/replay/index.ts';
 
 export interface ShellCalls {
   /** The words of each command, as byte strings. Undefined if a quote is never closed. */
@@ -31,7 +31,7 @@ export function readShellCalls(text: string): ShellCalls {
         refusal:
           'the playground has no shell to expand a variable or run another program. Write the value in its place.',
       };
-    if (isDisguisedShellLine(withQuotes(command, source))) return { commands, refusal: SHELL_ADVICE };
+    if (hasMisplacedLogin(withQuotes(command, source))) return { commands, refusal: SHELL_ADVICE };
     if (![...options.keys()].some((option) => MODE.test(option))) commands.push(command.map(toBytes));
     const next = /^[^#]*?(?:;|&&|\|\|)/.exec(rest);
     const split = next ? splitPrompt(rest.slice(next[0].length)) : undefined;
