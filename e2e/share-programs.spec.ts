@@ -44,7 +44,7 @@ test('a lab link gives the same run without the secrets, and the sender keeps th
   await expect(page.getByRole('textbox', { name: /^Code of/ })).toContainText('swordfish5');
   await button(page, 'Share').click();
   await expect(page.getByRole('checkbox', { checked: false })).toHaveCount(3);
-  await expect(page.getByRole('checkbox', { name: 'Keep swordf… app.js, line 4' })).toBeVisible();
+  await expect(page.getByRole('checkbox', { name: 'Keep swordf… in app.js, line 4' })).toBeVisible();
   await expect(
     page.getByText('From .env, the link leaves out the unused setting ADMIN, and the comments'),
   ).toBeVisible();
@@ -86,7 +86,7 @@ test('the sender keeps a harmless value by keyboard, for that value and that pro
   await page.goto('/lab/');
   await expect(button(page, 'Run')).toBeEnabled();
   await openProgram(page, 'app.js', DECODER);
-  const payload = page.getByRole('checkbox', { name: 'Keep eyJ0by… app.js, line 2' });
+  const payload = page.getByRole('checkbox', { name: 'Keep eyJ0by… in app.js, line 2' });
   await button(page, 'Share').press('Enter');
   await expect(payload).not.toBeChecked();
   for (const next of [button(page, 'Copy link'), page.getByRole('checkbox', { name: 'Keep swordf…' }), payload]) {
@@ -152,8 +152,8 @@ const apiKey = 'swordfish1';
 const redis = new Redis('redis://default:swordfish2@db.example');
 console.log(await redis.ping());`);
   await expect(page.getByRole('list', { name: 'The link replaces these values' }).getByRole('listitem')).toHaveText([
-    'swordf… main.js, line 2',
-    'swordf… main.js, line 3',
+    'swordf… in main.js, line 2',
+    'swordf… in main.js, line 3',
   ]);
   await page.getByRole('link', { name: 'Open in the lab' }).click();
   await page.waitForURL('**/lab/#*');

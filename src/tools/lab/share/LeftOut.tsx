@@ -29,7 +29,7 @@ export function LeftOut({ findings, choice }: LeftOutProps): ReactNode {
           {suspects.map(({ value, start, file, line }) => {
             const description = (
               <span>
-                <code>{start}</code> {file}, line&nbsp;{line}
+                <code>{start}</code> in {file}, line&nbsp;{line}
               </span>
             );
             return (

@@ -93,7 +93,8 @@ export class Markers {
     for (let at = 0; at <= text.length - MIN_COPY; at += 1) {
       const marker = this.#lengths
         .get(hashStart(text, at))
-        ?.map((length) => this.#markers.get(text.slice(at, at + length)))
+        ?.filter((length) => at + length <= text.length)
+        .map((length) => this.#markers.get(text.slice(at, at + length)))
         .find((candidate) => candidate !== undefined && isWanted(this.#secrets.get(candidate)!));
       if (marker === undefined) continue;
       marked += text.slice(end, at) + marker;
