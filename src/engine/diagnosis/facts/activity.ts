@@ -6,13 +6,11 @@ import type { Snapshot, SnapshotJob } from '../snapshot/schema.ts';
 import { countEvents, decodeEvents, filterEvents, FINISHES, STARTS, type QueueEvent } from './events.ts';
 import { dueTime, latest, readyJobs } from './jobs.ts';
 import type { Activity, Job, QueueFacts, Start } from './types.ts';
-
-/** Times this close together, in ms, may have been recorded by the same script. */
-export const SAME_SCRIPT = 50;
+import { findLongestWaits } from './waits.ts';
 
 export function deriveActivity(snapshot: Snapshot, queue: QueueFacts, toJob: (job: SnapshotJob) => Job): Activity {
   const { now, keys } = queue;
-  const { events, duplicate, deduplicated, stalledCheckTtl = -2 } = snapshot;
+  const { events, waits, duplicate, deduplicated, stalledCheckTtl = -2 } = snapshot;
   const history = snapshot.history === undefined ? undefined : decodeEvents(snapshot.history);
   // Events use the server’s clock, so they take precedence over the times that workers write.
   const hasAllOutcomes = snapshot.starts.length > 0;
@@ -39,6 +37,13 @@ export function deriveActivity(snapshot: Snapshot, queue: QueueFacts, toJob: (jo
     history,
     recent: snapshot.recent,
     starts,
+    waits: waits?.count
+      ? {
+          ...waits,
+          plain: waits.plain && { ...waits.plain, id: toBytes(waits.plain.id) },
+          other: waits.other && { ...waits.other, job: toJob(waits.other.job) },
+        }
+      : findLongestWaits(starts, events),
     lateStarts: (snapshot.lateStarts ?? []).map(({ id, runBefore, ...start }) => ({
       ...start,
       id: toBytes(id),

@@ -100,6 +100,17 @@ export interface Start {
 
 export type LateStart = NonNullable<Snapshot['lateStarts']>[number];
 
+export type PlainStart = NonNullable<NonNullable<Snapshot['waits']>['plain']>;
+
+/** The longest waits among the sampled starts. The snapshot’s schema describes the fields. */
+export interface StartWaits {
+  readonly count: number;
+  readonly from?: number | undefined;
+  readonly hasUnknown?: boolean | undefined;
+  readonly plain?: PlainStart | undefined;
+  readonly other?: { readonly job: Job; readonly at: number; readonly readyFrom: number } | undefined;
+}
+
 /** What the queue has been doing. -Infinity means never. */
 export interface Activity extends Unknown<{
   /** The sampled events, newest first. Version 1 snapshots don’t list them. */
@@ -118,7 +129,8 @@ export interface Activity extends Unknown<{
   readonly events: Snapshot['events'];
   /** Newest first. */
   readonly starts: readonly Start[];
-  /** Recent starts of delayed jobs that are known to have waited for over 10 seconds, longest wait first. */
+  readonly waits: StartWaits;
+  /** Recent starts of delayed jobs that are known to have waited, longest wait first. */
   readonly lateStarts: readonly LateStart[];
   readonly lastStart: number;
   readonly lastFinish: number;

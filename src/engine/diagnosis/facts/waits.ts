@@ -1,9 +1,9 @@
 /** How long jobs waited. A delayed job is only promoted when a worker asks, so its wait begins at its due time. */
+import { greatest } from 'd3-array';
 import { SECOND } from '#lib/time.ts';
 import type { Promotion, Snapshot, SnapshotJob } from '../snapshot/schema.ts';
-import { SAME_SCRIPT } from './activity.ts';
 import { latest } from './jobs.ts';
-import type { Activity, Job, Start } from './types.ts';
+import type { Job, LateStart, Start, StartWaits } from './types.ts';
 
 /** In ms. The two differ if the event that holds the job’s due time wasn’t sampled, and `most` can be Infinity. */
 export interface Wait {
@@ -11,11 +11,16 @@ export interface Wait {
   readonly most: number;
 }
 
+/** Times this close together, in ms, may have been recorded by the same script. */
+export const SAME_SCRIPT = 50;
 /** A job that leaves `delayed` this long before its original due time was moved or promoted by hand. */
 const EARLY = 5 * SECOND;
 
 /** When a promoted job began to wait, at the latest. */
 export const promotedJobReadyAt = ({ at, dueAt = at }: Promotion): number => Math.min(at, dueAt);
+
+/** How long after its due time a delayed job started, at the least. */
+export const latenessOf = ({ at, promotion }: LateStart): number => at - promotedJobReadyAt(promotion);
 
 /** Earlier versions of the script don’t say which `waiting` events were promotions, or when those jobs were due. */
 export function inferPromotion(job: SnapshotJob, { lateStarts, starts, history }: Snapshot): Promotion | undefined {
@@ -30,7 +35,7 @@ export const originalDueTime = ({ timestamp, delay = 0 }: Job): number | undefin
   timestamp === undefined ? undefined : timestamp + delay;
 
 /** How long a job had waited by a given time. Undefined if it has been requeued since then. */
-export function waitOf({ at, job }: Pick<Start, 'at' | 'job'>, { events }: Activity): Wait | undefined {
+export function waitOf({ at, job }: Pick<Start, 'at' | 'job'>, events: Snapshot['events']): Wait | undefined {
   const { queuedAt, promotion, timestamp, delay, attempts = 0, isParent } = job;
   const original = originalDueTime(job);
   const since = (last: number, first = last): Wait => ({
@@ -48,4 +53,25 @@ export function waitOf({ at, job }: Pick<Start, 'at' | 'job'>, { events }: Activ
   if (original !== undefined && !delay && attempts <= 1 && !isParent) return since(original);
   const last = Math.min(at, events.oldest ?? at);
   return since(last, Math.min(last, original ?? -Infinity));
+}
+
+/** Works out the script’s `waits` from the listed starts, for Bull, an earlier script or a sample of events without a start. */
+export function findLongestWaits(starts: readonly Start[], events: Snapshot['events']): StartWaits {
+  const waits = starts.flatMap((start) => {
+    const wait = waitOf(start, events);
+    return wait ? { ...start, ...wait } : [];
+  });
+  const isPlain = ({ job, least, most }: Start & Wait): boolean => !job.promotion && least === most;
+  const plain = greatest(waits.filter(isPlain), ({ most }) => most);
+  const other = greatest(
+    waits.filter((wait) => !isPlain(wait) && wait.most < Infinity),
+    ({ most }) => most,
+  );
+  return {
+    count: new Set(waits.map(({ job }) => job.id)).size,
+    from: waits.at(-1)?.at,
+    hasUnknown: waits.some(({ most }) => most === Infinity),
+    plain: plain && { id: plain.job.id, at: plain.at, readyAt: plain.at - plain.most, isExact: true },
+    other: other && { job: other.job, at: other.at, readyFrom: other.at - other.most },
+  };
 }

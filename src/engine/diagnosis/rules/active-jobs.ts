@@ -1,7 +1,7 @@
 /** Rules about active jobs whose workers have died, frozen or hung. */
 import { HOUR, MINUTE, SECOND } from '#lib/time.ts';
 import { quantity } from '#lib/words.ts';
-import { SAME_SCRIPT } from '../facts/activity.ts';
+import { SAME_SCRIPT } from '../facts/waits.ts';
 import { countEvents } from '../facts/events.ts';
 import { isLocked, latest, readyJobs } from '../facts/jobs.ts';
 import type { Job, ObservedQueue, QueueFacts } from '../facts/types.ts';

@@ -11,6 +11,8 @@ import { takeSnapshot } from '../testing/take-snapshot.ts';
 
 /** Just over the longest wait that is prompt. */
 const GAP = 11.5 * SECOND;
+/** Just over the wait from which a job that wasn’t delayed is reported. */
+const OUTAGE = 62 * SECOND;
 const VERSIONS = [...BULLMQ_VERSIONS, { version: '4', bullmq: four }];
 
 const app = new Deployment();
@@ -26,10 +28,13 @@ function openQueue(bullmq, name) {
   const queue = app.own(new bullmq.Queue(name, { connection }), (own) => own.close());
   const work = (handler = async () => {}) =>
     app.own(new bullmq.Worker(name, handler, { connection }), (own) => own.close());
-  async function diagnoseAfter(completed) {
+  async function diagnoseAfter(completed, isRemoved = false) {
     const snapshot = await until(async () => {
       const taken = await takeSnapshot(servers.replica, name, 'bull');
-      return taken.keys.completed.count >= completed && taken;
+      const isDone = isRemoved
+        ? taken.history.startsWith('c') && taken.keys.wait.count + taken.keys.active.count === 0
+        : taken.keys.completed.count >= completed;
+      return isDone && taken;
     });
     const [{ diagnoses, vitals }] = diagnoseText(
       serialiseSnapshot({ ...snapshot, now: snapshot.events.newest }),
@@ -42,7 +47,29 @@ function openQueue(bullmq, name) {
 
 const remind = (queue, options = {}) => queue.add('remind', {}, { delay: 100, ...options });
 
+const send = (queue, count, opts = {}) => queue.addBulk(Array.from({ length: count }, () => ({ name: 'send', opts })));
+
 const LATE = {
+  'more reminders than the sample holds': async ({ queue, work }) => {
+    for (let i = 0; i < 90; i++) await remind(queue);
+    await sleep(GAP);
+    work();
+    await until(async () => (await queue.getCompletedCount()) === 90);
+    await send(queue, 12);
+    return { completed: 102, evidence: 'stayed in `delayed`' };
+  },
+  'an hourly scheduler that is upserted at boot': async ({ queue, work }) => {
+    const repeat = { every: 3_600_000, startDate: Date.now() + 200 };
+    // BullMQ 4 has no upsert, and its runs are on the hour, so this one is due in a second instead.
+    const upsert = () =>
+      queue.upsertJobScheduler?.('report', repeat) ??
+      queue.add('report', {}, { repeat: { pattern: '* * * * * *', limit: 1 } });
+    await upsert();
+    await sleep(GAP + SECOND);
+    await upsert();
+    work();
+    return { completed: 1, evidence: 'Job `repeat:' };
+  },
   'a slow deploy': async ({ queue, work }) => {
     for (let i = 0; i < 20; i++) await remind(queue);
     await sleep(GAP);
@@ -64,6 +91,23 @@ const LATE = {
     await sleep(GAP + SECOND);
     work();
     return { completed: 1, evidence: 'Job `repeat:' };
+  },
+};
+
+/** Each stops jobs from starting, and returns the function that ends the outage. */
+const OUTAGES = {
+  down: async ({ work }) => work,
+  paused: async ({ queue, work }) => {
+    await queue.pause();
+    work();
+    return () => queue.resume();
+  },
+  busy: async ({ queue, work }) => {
+    const done = Promise.withResolvers();
+    await queue.add('export', {});
+    work(async ({ name }) => name === 'export' && done.promise);
+    await until(async () => (await queue.getActiveCount()) === 1);
+    return done.resolve;
   },
 };
 
@@ -93,7 +137,9 @@ const POSTPONED = {
 describe.concurrent.each(VERSIONS)('BullMQ $version', ({ bullmq, version }) => {
   const open = (name) => openQueue(bullmq, `${version} ${name}`);
 
-  test('reports late jobs, but not postponed ones, and says when their events are gone', async ({ expect }) => {
+  test('reports late jobs, but not postponed or removed ones, and says when their events are gone', async ({
+    expect,
+  }) => {
     const late = Object.entries(LATE).map(async ([name, start]) => {
       const mail = open(name);
       const { completed, evidence } = await start(mail);
@@ -112,6 +158,33 @@ describe.concurrent.each(VERSIONS)('BullMQ $version', ({ bullmq, version }) => {
         );
       }),
     );
-    await Promise.all([...late, ...postponed]);
-  }, 90_000);
+    const plain = Object.entries(OUTAGES).map(async ([name, stop]) => {
+      const mail = open(name);
+      const restart = await stop(mail);
+      for (let i = 0; i < 12; i++) {
+        await send(mail.queue, 1);
+        await sleep(OUTAGE / 12);
+      }
+      await restart();
+      const count = name === 'busy' ? 13 : 12;
+      await mail.diagnoseAfter(count);
+      await send(mail.queue, 1);
+      const result = await mail.diagnoseAfter(count + 1);
+      expect(result.late, name).toMatchObject({
+        severity: 'warning',
+        title: expect.stringMatching(/^A job waited 1 min/),
+      });
+    });
+    const punctual = async () => {
+      const mail = open('removed');
+      await send(mail.queue, 120, { removeOnComplete: true });
+      mail.work();
+      expect((await mail.diagnoseAfter(0, true)).sign.state).toBe('fine');
+      const hourly = open('new scheduler');
+      hourly.work();
+      await (hourly.queue.upsertJobScheduler?.('report', { every: 3_600_000 }) ?? send(hourly.queue, 1));
+      expect((await hourly.diagnoseAfter(1)).sign.state).toBe('fine');
+    };
+    await Promise.all([...late, ...postponed, ...plain, punctual()]);
+  }, 150_000);
 });

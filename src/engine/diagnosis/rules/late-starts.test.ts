@@ -76,10 +76,10 @@ describe('jobs that started late', () => {
     expect((await diagnose(setup + SLOW_DEPLOY)).title).toBe('Delayed jobs started up to 1 min 12 s late.');
   });
 
-  test('a slow job is late if no worker was there, but not if it only waited for one like it', async () => {
+  test('a slow job is a warning if no worker was there, and a note if it only waited for one like it', async () => {
     const report = `await queue.add('report', { ms: 80_000 }, { delay: 3000 });`;
     expect((await diagnose(report + SLOW_DEPLOY, 160 * SECOND)).verdict).toBe('warning: started-late');
-    expect((await diagnose(report + report + worker(), 165 * SECOND)).verdict).toBe('healthy: healthy');
+    expect((await diagnose(report + report + worker(), 165 * SECOND)).verdict).toBe('note: started-late');
   });
 
   test('jobs that a rate limit held back are late, and no job is blamed', async () => {
@@ -122,6 +122,150 @@ describe('jobs that started late', () => {
       verdict: 'warning: started-late',
       evidence: expect.stringContaining('finished'),
     });
+  });
+});
+
+const EVERY_5_S = `setInterval(() => queue.add('send', {}), 5000);`;
+const plainJobs = (count, options = '', data = '') =>
+  `for (let i = 0; i < ${count}; i++) await queue.add('send', { ${data} }, { ${options} });`;
+const AFTER_OUTAGE = 85 * SECOND;
+
+describe('every start in the sample', () => {
+  test.each([
+    ['down', EVERY_5_S + SLOW_DEPLOY, 'For 1 min 10 s of that wait, no job started'],
+    [
+      'paused',
+      `${EVERY_5_S} ${worker()} await queue.pause(); await sleep(75_000); await queue.resume();`,
+      'was paused',
+    ],
+    ['busy', EVERY_5_S + plainJobs(1, '', 'ms: 75_000') + worker(), 'no job started'],
+  ])(
+    'shows that plain jobs waited while the worker was %s, although later ones were prompt',
+    async (_, program, cause) => {
+      const text = await simulateSnapshot(program, AFTER_OUTAGE + 500);
+      const expected = {
+        verdict: 'warning: started-late',
+        title: 'A job waited 1 min 10 s before it started.',
+        evidence: expect.stringContaining(cause),
+        sign: { state: 'worrying', value: 'A recent job waited 1 min 10 s' },
+      };
+      expect(read(text)).toMatchObject(expected);
+      expect(read(await shareText(text, 'paste', true))).toMatchObject(expected);
+    },
+  );
+
+  test.each([
+    ['a batch of quick jobs', plainJobs(80, '', 'ms: 1000'), AFTER_OUTAGE],
+    ['a batch of slow jobs', plainJobs(8, '', 'ms: 70_000'), 565 * SECOND],
+    ['a batch that is larger than the events that are read', plainJobs(800, '', 'ms: 100'), AFTER_OUTAGE],
+  ])('makes the long waits of %s only a note', async (_, batch, at) => {
+    expect(await diagnose(batch + worker(), at)).toMatchObject({
+      verdict: 'note: started-late',
+      evidence: expect.stringContaining('kept starting other jobs'),
+    });
+  });
+
+  test('doesn’t report a plain job that waited for under a minute, or for under five run times', async () => {
+    expect(await diagnose(`${EVERY_5_S} await sleep(55_000); ${worker()}`, 61 * SECOND)).toMatchObject({
+      verdict: 'healthy: healthy',
+      sign: { value: expect.stringContaining('at most 50 s') },
+    });
+    expect((await diagnose(plainJobs(3, '', 'ms: 40_000') + worker(), 125 * SECOND)).verdict).toBe('healthy: healthy');
+  });
+
+  test('leads with the long waits of plain jobs if a delayed job was only a little late', async () => {
+    const program = `${EVERY_5_S} ${reminders(1, 'delay: 60_000')} ${SLOW_DEPLOY}`;
+    expect(await diagnose(program, AFTER_OUTAGE)).toMatchObject({
+      verdict: 'warning: started-late',
+      title: expect.stringContaining('A job waited'),
+    });
+  });
+
+  test.each([85, 90, 200])('shows that %i reminders were late, although 12 ordinary jobs followed', async (count) => {
+    const program = `${reminders(count)} ${SLOW_DEPLOY} await sleep(5000); ${plainJobs(12)}`;
+    expect(await diagnose(program, AFTER_OUTAGE)).toMatchObject({
+      verdict: 'warning: started-late',
+      title: expect.stringMatching(/^Delayed jobs started up to 1 min 1\d s late/),
+    });
+  });
+
+  const upsert = (options = '') => `await queue.upsertJobScheduler('report', { every: 3_600_000, ${options} });`;
+
+  test.each([
+    ['was delayed', upsert('startDate: Date.now() + 3000'), '1 min 12 s'],
+    ['was never delayed', upsert(), '1 min 15 s'],
+  ])('shows an overdue run that %s, although the app upserted its scheduler at boot', async (_, setup, lateness) => {
+    expect(await diagnose(`${setup} await sleep(75_000); ${upsert()} ${worker()}`, AFTER_OUTAGE)).toMatchObject({
+      verdict: 'warning: started-late',
+      title: `A delayed job started ${lateness} late.`,
+    });
+  });
+
+  test('doesn’t call an upserted run prompt if its earlier events are gone, unless its slot is recent', async () => {
+    const program = `${upsert()} await sleep(75_000); ${FORGET_EVENTS} ${upsert()} ${worker()}`;
+    expect((await diagnose(program, AFTER_OUTAGE)).sign).toMatchObject({
+      state: 'unknown',
+      value: expect.stringContaining('up to 1 min 15 s'),
+    });
+    expect((await diagnose(upsert() + worker(), 10 * SECOND)).verdict).toBe('healthy: healthy');
+  });
+
+  test('shows a reminder that one long export held up', async () => {
+    expect(
+      await diagnose(plainJobs(1, '', 'ms: 80_000') + reminders(1, 'removeOnComplete: true') + worker(), 90 * SECOND),
+    ).toMatchObject({
+      id: 'started-late',
+      title: 'A delayed job started 1 min 17 s late.',
+    });
+    const slowReminder = `await queue.add('remind', { ms: 1e6 }, { delay: 3000 });`;
+    expect((await diagnose(plainJobs(1, '', 'ms: 80_000') + slowReminder + worker(), 90 * SECOND)).verdict).toBe(
+      'note: started-late',
+    );
+  });
+
+  test('is prompt in a batch of 120 removed jobs, and the verdict says what it covers', async () => {
+    const text = await simulateSnapshot(plainJobs(120, 'removeOnComplete: true') + worker(), 10 * SECOND);
+    const result = read(text);
+    expect(result.verdict).toBe('healthy: healthy');
+    expect(result.sign.value).toBe('The 99 jobs that started in the last 9 s waited at most 1 s');
+    expect(result.caveat).toMatch(
+      /^Job starts were only checked for the last 9 s, so earlier lateness wouldn’t show\. .*skipped cron runs/,
+    );
+    expect(read(await shareText(text, 'paste', true))).toEqual(result);
+  });
+
+  test('uses a job’s hash if the events don’t say when it was added', async () => {
+    const result = await diagnose(plainJobs(5) + FORGET_EVENTS + SLOW_DEPLOY, AFTER_OUTAGE);
+    expect(result.title).toBe('A job waited 1 min 15 s before it started.');
+    expect((await diagnose(plainJobs(600) + worker(), 10 * SECOND)).verdict).toBe('healthy: healthy');
+  });
+
+  test('is unknown without events or a hash, unless the jobs that are waiting are prompt', async () => {
+    const program = plainJobs(600, 'removeOnComplete: true') + worker();
+    expect(await diagnose(program, 10 * SECOND)).toMatchObject({
+      severity: 'inconclusive',
+      sign: { state: 'unknown' },
+    });
+    expect((await diagnose(program, 5 * SECOND)).sign).toMatchObject({
+      state: 'fine',
+      value: expect.stringContaining('not every wait is known'),
+    });
+  });
+
+  test('of a snapshot from the earlier script is judged by the starts that it lists', async () => {
+    const [late, prompt] = await Promise.all(
+      [SLOW_DEPLOY, worker()].map(async (start) => {
+        const snapshot = parseSnapshot(
+          await simulateSnapshot(
+            plainJobs(5) + start + `await sleep(3000); setInterval(() => queue.add('send', {}), 2000);`,
+            81 * SECOND,
+          ),
+        );
+        return read(serialiseSnapshot({ ...snapshot, waits: undefined }));
+      }),
+    );
+    expect(late.id).toBe('started-late');
+    expect(prompt).toMatchObject({ id: 'healthy', sign: { value: expect.stringContaining('The 12 jobs') } });
   });
 });
 
@@ -201,7 +345,7 @@ describe('without the event that holds the due time', () => {
 
   test.each([
     ['the events were trimmed', reminders() + FORGET_EVENTS],
-    ['the batch is larger than the sample', reminders(300)],
+    ['the batch is larger than the sample', reminders(600)],
   ])('jobs may have been late if %s', async (_, setup) => {
     expect(await diagnose(setup + SLOW_DEPLOY)).toMatchObject({
       verdict: 'note: started-late',
@@ -220,7 +364,7 @@ describe('without the event that holds the due time', () => {
     async (options) => {
       const snapshot = parseSnapshot(await simulateSnapshot(reminders(20, options) + SLOW_DEPLOY, 80 * SECOND));
       const older = JSON.parse(
-        JSON.stringify(snapshot, (key, value) => (/^(?:promotion|lateStarts)$/.test(key) ? undefined : value)),
+        JSON.stringify(snapshot, (key, value) => (/^(?:promotion|lateStarts|waits)$/.test(key) ? undefined : value)),
       );
       expect(read(serialiseSnapshot(older)).sign.state).toBe('unknown');
     },

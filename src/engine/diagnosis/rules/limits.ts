@@ -1,6 +1,6 @@
 /** Rules about settings that stop workers from taking jobs. Their severity depends on the wait that they cause. */
 import { quantity } from '#lib/words.ts';
-import { SAME_SCRIPT } from '../facts/activity.ts';
+import { SAME_SCRIPT } from '../facts/waits.ts';
 import { findBlockers, isManualLimit } from '../facts/blockers.ts';
 import { isObserved } from '../facts/jobs.ts';
 import type { ObservedQueue, QueueFacts } from '../facts/types.ts';

@@ -1,5 +1,5 @@
 import { quantity } from '#lib/words.ts';
-import { SAME_SCRIPT } from '../facts/activity.ts';
+import { SAME_SCRIPT } from '../facts/waits.ts';
 import type { Job, ObservedQueue } from '../facts/types.ts';
 import { duration, jobCode, jobsAre } from '../format.ts';
 import { LESSONS } from '../lessons.ts';

@@ -60,6 +60,6 @@ test('work is not said to keep up while parents pile up', () => {
 
 test('the report of a healthy queue says what a snapshot can’t see, straight after the headline', async () => {
   expect(await shareText(read('scheduled-fan-out-400s'), 'report', false)).toMatch(
-    /\*\*The queue looks healthy\.\*\* A snapshot can’t see .*debounce/,
+    /\*\*The queue looks healthy\.\*\* Job starts were only checked for the last 21 s.* can’t see .*debounce/,
   );
 });

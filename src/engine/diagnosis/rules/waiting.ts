@@ -26,12 +26,19 @@ export function isPrompt({ runnable, keys, activity }: QueueFacts, heldFor = 0):
   if (!activity) return false;
   const { longestWait, meanRun = 0 } = activity;
   const expected = keys.active.count > 0 ? (runnable * meanRun) / keys.active.count : 0;
-  return Math.max(longestWait + heldFor, expected) <= Math.max(PROMPT_WAIT, 3.5 * meanRun);
+  return isPromptWait(Math.max(longestWait + heldFor, expected), meanRun);
 }
 
+/** Whether a wait is brief beside jobs of this run time. Both are in ms. */
+export const isPromptWait = (wait: number, runTime = 0): boolean => wait <= Math.max(PROMPT_WAIT, 3.5 * runTime);
+
 /** Whether a wait, in ms, is too long for a burst of jobs to explain. */
-export function isLongWait({ activity }: ObservedQueue, wait = activity.longestWait): boolean {
-  return wait >= Math.max(LONG_WAIT, 5 * (activity.meanRun ?? 0));
+export function isLongWait(
+  { activity }: ObservedQueue,
+  wait = activity.longestWait,
+  runTime = activity.meanRun,
+): boolean {
+  return wait >= Math.max(LONG_WAIT, 5 * (runTime ?? 0));
 }
 
 /**

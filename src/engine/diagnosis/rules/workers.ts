@@ -85,7 +85,7 @@ function rateInactivity(queue: QueueFacts): Finding['severity'] | undefined {
   if (!hasRecentWorker && (ready > 0 || stuckFor >= REACTION_TIME)) return 'problem';
   // Code that polls for jobs leaves regular gaps, in which jobs wait about as long as earlier ones did.
   if (stuckFor >= REACTION_TIME && stuckFor <= (events.longestGap ?? 0) && longestWait < LONG_WAIT) {
-    const usualWait = latest(starts.map((start) => (start.job.queuedAt ? waitOf(start, activity)?.least : 0)));
+    const usualWait = latest(starts.map((start) => (start.job.queuedAt ? waitOf(start, events)?.least : 0)));
     return longestWait <= Math.max(PROMPT_WAIT, 1.5 * usualWait) ? 'note' : 'warning';
   }
   if (stuckFor > LONGEST_BLOCK + REACTION_TIME) return 'problem';

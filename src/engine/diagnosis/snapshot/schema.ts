@@ -21,7 +21,7 @@ function luaArray<Item>(item: v.GenericSchema<unknown, Item>): v.GenericSchema<u
 /** A job’s move from `delayed` to `wait` or `prioritized`, or the arrival there of a scheduler’s run that was already due. */
 const promotion = v.object({
   at: number,
-  /** From the job’s latest `delayed` event, if that was sampled. It is never earlier than that event. */
+  /** From the job’s latest `delayed` event, if that was read. It is never earlier than that event. */
   dueAt: optionalNumber,
   /** The last start of any job before the promotion. That worker would have promoted this job if it had been due. */
   sweptAt: optionalNumber,
@@ -38,7 +38,7 @@ const job = v.object({
   delay: optionalNumber,
   /** Its latest `waiting` or `delayed` event, if that was sampled. */
   queuedAt: optionalNumber,
-  /** Set if that event was a promotion. Missing from any snapshot that has no `lateStarts`. */
+  /** Set if it has been promoted since it was last delayed. Missing from any snapshot that has no `lateStarts`. */
   promotion: v.optional(promotion),
   processedOn: optionalNumber,
   finishedOn: optionalNumber,
@@ -145,8 +145,28 @@ const currentSchema = v.object({
     }),
   ),
   /**
-   * Up to 20 starts of delayed jobs that waited for over 10 seconds, longest wait first, from the 15 minutes up to the
-   * latest start. `runBefore` is the last attempt to end before the promotion. Earlier scripts leave this list out.
+   * The longest waits of the sampled starts in the 15 minutes up to the latest. Earlier scripts leave this out.
+   * `count` jobs started, the first at `from`. `hasUnknown` is set if nothing says when one of them became ready.
+   */
+  waits: v.optional(
+    v.object({
+      count,
+      from: optionalNumber,
+      hasUnknown: v.optional(v.boolean()),
+      /**
+       * The longest wait of a job that wasn’t delayed, and the longest part of it in which the events show no start.
+       * Unless `isExact`, the job may have been ready earlier.
+       */
+      plain: v.optional(
+        v.object({ id: v.string(), at: number, readyAt: number, isExact: v.boolean(), longestGap: optionalNumber }),
+      ),
+      /** Of the delayed jobs and the inexact waits, the one that can have been longest. It began at `readyFrom` or later. */
+      other: v.optional(v.object({ job, at: number, readyFrom: number })),
+    }),
+  ),
+  /**
+   * Up to 20 of those starts, of delayed jobs that waited for a second or more, longest wait first. `runBefore` is the
+   * last attempt to end before the promotion. The earliest scripts leave this list out.
    */
   lateStarts: v.optional(
     luaArray(

@@ -69,7 +69,7 @@ out.limiterCount = (read("GET", "limiter") or ""):match("^%d+$")
 out.limiterTtl = read("PTTL", "limiter")
 out.dueCount = out.now and countBelow("delayed", (out.now + 1) * 4096)
 
--- The latest events, newest first: those of 100 finished jobs, but at most 1,000 or about 250 kB
+-- The latest 1,000 events or about 250 kB, newest first. The sample is those of 100 finished jobs.
 local LETTERS = {added = "n", duplicated = "d", waiting = "w", active = "a", completed = "c", failed = "f"}
 local events, starts, history, nextStart = {truncated = false}, {}, {}, nil
 local outcomes, endedAt, succeeded = {}, {}, {}
@@ -120,7 +120,7 @@ local function noteDrop(name, id, at, deduplicationId)
   if not deduplicationId then rescheduled = name == "delayed" and id end
 end
 
-local cursor, pageSize, total, bytes, log = "+", 5, 0, 0, {}
+local cursor, pageSize, total, bytes, log, sampled, isFull = "+", 5, 0, 0, {}, 0, false
 while true do
   local page = read("XREVRANGE", "events", cursor, "-", "COUNT", pageSize) or {}
   for _, entry in ipairs(page) do
@@ -135,26 +135,60 @@ while true do
       elseif field == "delay" then dueAt = number(value, "^(%d+)%.?%d*$") end -- BullMQ 4 adds a fraction.
     end
     local at = tonumber(entry[1]:match("%d+"))
-    noteEvent(name, id, at, dueAt)
-    if not addedAt then noteDrop(name, id, at, deduplicationId) end
     total = total + 1
     log[total] = {name, id, at, dueAt, prev}
-    events.truncated = total % 5 == 0 and (total == 1000 or bytes > 250000 or finished >= 100)
-    if events.truncated then break end
+    isFull = total % 5 == 0 and (total == 1000 or bytes > 250000)
+    if not events.truncated then
+      noteEvent(name, id, at, dueAt)
+      if not addedAt then noteDrop(name, id, at, deduplicationId) end
+      sampled, events.truncated = total, isFull or total % 5 == 0 and finished >= 100
+    end
+    if isFull then break end
   end
-  if events.truncated or #page < pageSize then break end
+  if isFull or #page < pageSize then break end
   local ms, sequence = page[#page][1]:match("(%d+)%-(%d+)") -- Redis 6.0 has no exclusive ranges.
   cursor = sequence == "0" and ("%.0f"):format(ms - 1) or ("%s-%.0f"):format(ms, sequence - 1)
   -- Larger pages are faster, but an event can hold a return value of any size.
   pageSize = bytes / total < 250 and math.min(total, 40) or 5
 end
 
--- The same events, oldest first. Only a worker promotes a job, so the wait begins at its due time.
-local dueTimes, startedAt, runBefore, lateStarts, sweptAt, lastRun = {}, {}, {}, {}, nil, nil
-local ENDS_RUN = {completed = true, failed = true, delayed = true, waiting = true}
-local function lateness(start)
-  return start.at - math.min(start.promotion.dueAt or start.at, start.promotion.at)
+-- A job became ready between the times first and last. Its hash says what the events do not.
+local function readyFromHash(id, at, ready)
+  local job, oldest = readJob(id), log[total][3]
+  local added = job.timestamp and job.timestamp <= at and job.timestamp
+  local due = added and added + (job.delay or 0)
+  if not ready then
+    local isFirstRun = (decimal(read("HGET", id, "ats")) or job.atm or 0) <= 1
+    local isExact = due and isFirstRun and not (job.delay or job.isParent)
+    ready = {last = isExact and math.min(due, oldest) or oldest, promotion = job.delay and {at = oldest}}
+  end
+  if due and due > ready.last + 5000 then due = added end -- It was moved or promoted by hand.
+  if due then ready.first = math.min(ready.last, math.max(ready.first or due, due)) end
+  return ready
 end
+
+-- The longest waits among the sampled starts. Those of under a second are not worth listing.
+local waits, delayedStarts, counted = {count = 0}, {}, {}
+local function noteStart(id, at, ready)
+  if not ready or ready.needsHash then ready = readyFromHash(id, at, ready) end
+  local first, last, plain, other = ready.first, ready.last, waits.plain, waits.other
+  waits.from, waits.count, counted[id] = waits.from or at, waits.count + (counted[id] or 1), 0
+  if ready.promotion and at - last >= 1000 then
+    local start = {id = id, at = at, promotion = ready.promotion, runBefore = ready.runBefore}
+    table.insert(delayedStarts, {wait = at - last, start = start})
+  elseif not ready.promotion and (not plain or at - last > plain.at - plain.readyAt) then
+    waits.plain = {id = id, at = at, readyAt = last, isExact = first == last}
+  end
+  if not first then
+    waits.hasUnknown = true
+  elseif (ready.promotion or first < last) and (not other or at - first > other.at - other.readyFrom) then
+    waits.other = {job = id, at = at, readyFrom = first}
+  end
+end
+
+-- All the events, oldest first. Only a worker promotes a job, so the wait begins at its due time.
+local dueTimes, readiness, startedAt, startTimes, lastRun = {}, {}, {}, {}, nil
+local ENDS_RUN = {completed = true, failed = true, delayed = true, waiting = true}
 for i = total, 1, -1 do
   local name, id, at, dueAt, prev = unpack(log[i], 1, 5)
   if startedAt[id] and ENDS_RUN[name] then
@@ -163,20 +197,35 @@ for i = total, 1, -1 do
   if name == "delayed" then
     dueTimes[id], promotions[id] = dueAt and math.max(dueAt, at), nil
   elseif name == "waiting" then
-    promotions[id] = prev == "delayed" and {at = at, dueAt = dueTimes[id], sweptAt = sweptAt} or nil
-    -- A scheduled run that is already due skips the delayed set.
-    local isNewRun = not prev and startedAt[id] == nil and id:find("^repeat:")
-    if isNewRun then promotions[id] = {at = at, dueAt = at} end
-    runBefore[id] = lastRun
+    local ready, sweptAt = {first = at, last = at, runBefore = lastRun}, startTimes[#startTimes]
+    -- A scheduled run that is due skips the delayed set. An upsert adds an overdue one again.
+    local slot = not prev and startedAt[id] == nil and number(id, "^repeat:.*:(%d+)$")
+    if slot then dueTimes[id] = dueTimes[id] or at end
+    if slot or prev == "delayed" then
+      ready.promotion = {at = at, dueAt = dueTimes[id], sweptAt = sweptAt}
+      ready.last, ready.needsHash = math.min(at, dueTimes[id] or at), not dueTimes[id]
+      if ready.needsHash then ready.first = sweptAt else ready.first = math.min(ready.last, slot or at) end
+    end
+    readiness[id], promotions[id] = ready, ready.promotion
   elseif name == "active" then
-    local start = promotions[id] and {id = id, at = at, promotion = promotions[id], runBefore = runBefore[id]}
-    local isLate = start and lateness(start) > 10000
-    if isLate and at >= starts[1].at - 900000 then table.insert(lateStarts, start) end
-    sweptAt, startedAt[id] = at, at
+    -- A start stops counting once another is 15 minutes newer.
+    if i <= sampled and at >= starts[1].at - 900000 then noteStart(id, at, readiness[id]) end
+    startTimes[#startTimes + 1], startedAt[id] = at, at
   end
 end
-table.sort(lateStarts, function(a, b) return lateness(a) > lateness(b) end)
-out.lateStarts = {unpack(lateStarts, 1, math.min(#lateStarts, 20))}
+
+table.sort(delayedStarts, function(a, b) return a.wait > b.wait end)
+out.waits, out.lateStarts = waits, {}
+for i = 1, math.min(#delayedStarts, 20) do out.lateStarts[i] = delayedStarts[i].start end
+if waits.other then waits.other.job = readJob(waits.other.job) end
+if waits.plain then
+  local plain, from = waits.plain, math.max(waits.plain.readyAt, log[total][3])
+  for _, at in ipairs(startTimes) do
+    if at >= from and at <= plain.at then
+      plain.longestGap, from = math.max(plain.longestGap or 0, at - from), at
+    end
+  end
+end
 
 for _, start in ipairs(starts) do start.job = readJob(start.job) end
 out.events, out.starts, out.history = events, starts, table.concat(history)

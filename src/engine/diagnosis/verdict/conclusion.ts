@@ -4,6 +4,7 @@ import type { ObservedQueue } from '../facts/types.ts';
 import { LESSONS } from '../lessons.ts';
 import { describeLoad } from '../rules/evidence.ts';
 import { PROMPT_WAIT } from '../rules/waiting.ts';
+import { sampledSpan } from './promptness.ts';
 import type { Vital } from './vitals.ts';
 
 /** The verdict on replies about a queue that no rule can describe. */
@@ -26,13 +27,14 @@ export function conclude(queue: ObservedQueue, vitals: readonly Vital[], isContr
     !activity.hasAllSchedulers && `Only the earliest ${queue.schedulers.length} schedulers were checked.`,
   ].filter((sentence) => sentence !== false);
   const lesson = LESSONS.healthCheck;
+  const span = sampledSpan(queue);
+  const coverage = `${span ? `Job starts were only checked for the last ${span}` : 'No recent start was found to check'}, so earlier lateness wouldn’t show.`;
   if (unconfirmed.length === 0 && !isContradicted)
     return {
       id: 'healthy',
       severity: 'healthy',
       title: 'The queue looks healthy.',
-      caveat:
-        'A snapshot can’t see wrong results, jobs that were never added or faults outside its sample, and it can miss duplicate schedules or a debounce that never fires.',
+      caveat: `${coverage} A snapshot also can’t see wrong results, skipped cron runs, jobs that were never added or faults outside its sample, and it can miss duplicate schedules or a debounce that never fires.`,
       evidence,
       lesson,
     };

@@ -3,17 +3,16 @@ import { MINUTE, SECOND } from '#lib/time.ts';
 import { quantity } from '#lib/words.ts';
 import { bySeverity, isAlarm, isBackground } from '../diagnosis.ts';
 import { countEvents, filterEvents, FINISHES, STARTS } from '../facts/events.ts';
-import { dueTime, isObserved, latest, readyJobs } from '../facts/jobs.ts';
+import { dueTime, isObserved, latest } from '../facts/jobs.ts';
 import { memoryUse } from '../facts/server.ts';
 import type { Facts, ObservedQueue } from '../facts/types.ts';
-import { waitOf } from '../facts/waits.ts';
 import { duration, jobsAre } from '../format.ts';
 import type { Match } from '../rules/apply.ts';
 import { formatFlow } from '../rules/evidence.ts';
 import { currentOutcomes, haveAllFailed } from '../rules/failures.ts';
-import { findUncertainWait } from '../rules/late-starts.ts';
 import type { Sign } from '../rules/rule.ts';
-import { isLongWait, isPrompt, rateWait, REACTION_TIME } from '../rules/waiting.ts';
+import { isPrompt, rateWait, REACTION_TIME } from '../rules/waiting.ts';
+import { measureWaits } from './promptness.ts';
 
 export interface Vital {
   /** What is true when the sign is fine. */
@@ -23,7 +22,7 @@ export interface Vital {
   readonly value: string;
 }
 
-type Reading = readonly [state: Vital['state'], value: string];
+export type Reading = readonly [state: Vital['state'], value: string];
 type Measure = (facts: Facts) => Reading;
 
 /** Even the busiest queue may pause for this long. */
@@ -81,31 +80,6 @@ const measureWorkers: Measure = ({ server, queue }) => {
   return ['fine', idleFor < MINUTE ? `One ran a job ${duration(idleFor)} ago` : 'One checked in recently'];
 };
 
-const measureWaits = ofRecentWork((queue) => {
-  const [state, value] = queue.runnable > 0 ? measureCurrentWait(queue) : measureLatestWait(queue);
-  const uncertain = state === 'worrying' ? undefined : findUncertainWait(queue);
-  if (!uncertain) return [state, value];
-  const bound = uncertain.most < Infinity ? `, so it may have waited up to ${duration(uncertain.most)}` : '';
-  return ['unknown', `A job’s due time is uncertain${bound}`];
-});
-
-function measureCurrentWait(queue: ObservedQueue): Reading {
-  // The hash of a retried job doesn’t say when it became ready again, and a busy queue’s events cover only seconds.
-  const retried = readyJobs(queue).find(({ queuedAt, processedOn }) => !queuedAt && processedOn);
-  if (retried && isPrompt(queue) && isLongWait(queue, queue.now - retried.processedOn!))
-    return ['unknown', `A retried job has waited for up to ${duration(queue.now - retried.processedOn!)}`];
-  const value = `The oldest job has waited ${duration(queue.activity.longestWait)}`;
-  return [isPrompt(queue) ? 'fine' : isLongWait(queue) ? 'worrying' : 'unknown', value];
-}
-
-function measureLatestWait(queue: ObservedQueue): Reading {
-  const [wait] = queue.activity.starts.flatMap((start) => waitOf(start, queue.activity) ?? []);
-  if (!wait) return ['fine', 'No job is waiting'];
-  if (wait.most === Infinity) return ['unknown', 'The snapshot doesn’t show when the latest job was due'];
-  const value = `The latest job waited ${wait.most > wait.least ? 'up to ' : ''}${duration(wait.most)}`;
-  return [isLongWait(queue, wait.most) ? 'unknown' : 'fine', value];
-}
-
 const measureSuccess = ofRecentWork((queue) => {
   const { hasAllOutcomes, events, recent, isBull } = queue.activity;
   const finished = filterEvents(currentOutcomes(queue), ...FINISHES);
@@ -150,7 +124,7 @@ const measureDueTimes: Measure = ({ queue }) => {
 const SIGNS: Readonly<Record<Sign, readonly [label: string, measure: Measure]>> = {
   writes: ['Redis accepts writes', measureWrites],
   workers: ['Workers are active', measureWorkers],
-  waits: ['Jobs start promptly', measureWaits],
+  waits: ['Jobs start promptly', ofRecentWork(measureWaits)],
   success: ['Jobs succeed', measureSuccess],
   throughput: ['Work keeps up with arrivals', measureThroughput],
   dueTimes: ['Due times are plausible', measureDueTimes],

@@ -17,7 +17,8 @@ export function rebuildServerFacts(server: ServerFacts, policy: Policy): ServerF
 
 /** Names every field explicitly, so that one added to the schema is never shared by accident. */
 export function rebuildSnapshot(snapshot: Snapshot, policy: Policy): Snapshot {
-  const { keys, meta, events, recent, duplicate, deduplicated, scan, limiterCount } = snapshot;
+  const { keys, meta, events, recent, duplicate, deduplicated, waits, scan, limiterCount } = snapshot;
+  const { plain, other } = waits ?? {};
   const text = (kind: 'id' | 'key' | 'queue' | 'text', value: string): string => toText(policy[kind](toBytes(value)));
   const number = (kind: NumberKind) => (value: number | undefined) =>
     value === undefined ? undefined : policy.number(value, kind);
@@ -27,6 +28,8 @@ export function rebuildSnapshot(snapshot: Snapshot, policy: Policy): Snapshot {
   const score = (value: string, part = ''): string =>
     formatScore(policy.score(parseDouble(value) ?? Number(value), `:${part}`));
   const areTimes = (...values: number[]): boolean => values.every((value) => time(value) !== undefined);
+  const hasPlainWait = plain && areTimes(plain.at, plain.readyAt);
+  const hasOtherWait = other && areTimes(other.at, other.readyFrom);
   const promotion = ({ at, dueAt, sweptAt }: Promotion): Promotion => ({
     at,
     dueAt: time(dueAt),
@@ -140,6 +143,22 @@ export function rebuildSnapshot(snapshot: Snapshot, policy: Policy): Snapshot {
         job: job(started),
         ended: ended && { at: ended.at, outcome: ended.outcome },
       })),
+    waits: waits && {
+      count: size(waits.count),
+      from: time(waits.from),
+      // A wait that can’t be shared must not look prompt.
+      hasUnknown: waits.hasUnknown || (plain && !hasPlainWait) || (other && !hasOtherWait) || undefined,
+      plain: hasPlainWait
+        ? {
+            id: text('id', plain.id),
+            at: plain.at,
+            readyAt: plain.readyAt,
+            isExact: plain.isExact,
+            longestGap: duration(plain.longestGap),
+          }
+        : undefined,
+      other: hasOtherWait ? { job: job(other.job), at: other.at, readyFrom: other.readyFrom } : undefined,
+    },
     lateStarts: snapshot.lateStarts
       ?.filter((start) => areTimes(start.at, start.promotion.at))
       .map(({ id, at, promotion: promoted, runBefore: run }) => ({

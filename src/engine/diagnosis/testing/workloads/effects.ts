@@ -70,7 +70,8 @@ export const hasStuckParent: Effect = ({ result: { record }, now }) =>
  */
 export const isCalm: Effect = (moment) =>
   longestWait(moment) < Math.max(15_000, 2.5 * moment.runTime) &&
-  worstLateness(moment) < Math.max(10_000, moment.runTime) &&
+  worstLateness(moment) < 10_000 &&
+  longestPastWait(moment) < Math.max(30_000, moment.runTime) &&
   countFailures(moment) < 2.5;
 
 /** Ten jobs have completed, which is enough to call the traffic steady. */
@@ -108,6 +109,14 @@ function worstLateness({ result, now }: Moment): number {
       .map((span) => span.from - (dueBefore(job, span) ?? span.from)),
   );
   return Math.max(0, ...lateness);
+}
+
+/** The longest time that a job spent in line before a start in the last 15 minutes. */
+function longestPastWait({ result, now }: Moment): number {
+  const waits = result.record.jobs
+    .flatMap(({ spans }) => spans)
+    .map(({ state, from, to = Infinity }) => (state === 'waiting' && to <= now && now - to <= 900_000 ? to - from : 0));
+  return Math.max(0, ...waits);
 }
 
 /** The last 20 jobs to end a run, each with the runs that it has ended so far. */
