@@ -94,7 +94,9 @@ test('a queue is only called healthy if every vital sign is fine', async ({ page
   const signs = page.getByRole('list', { name: 'Vital signs' }).getByRole('listitem');
   await press(page, 'Healthy queue');
   await expect(headline(page)).toHaveText('The queue looks healthy.');
-  await expect(page.locator('.inspector-verdict')).toContainText('A snapshot can’t see wrong results');
+  await expect(page.locator('.inspector-verdict')).toContainText(
+    /last 3 min \d+ s, so earlier lateness wouldn’t show\. A snapshot can’t see wrong results/,
+  );
   await expect(signs).toHaveText(Array(6).fill(/Fine\./));
   expect(await copy(page, 'report')).toContain('- Jobs succeed: **fine**.');
 

@@ -55,13 +55,14 @@ export function waitOf({ at, job }: Pick<Start, 'at' | 'job'>, events: Snapshot[
   return since(last, Math.min(last, original ?? -Infinity));
 }
 
+const isPlain = ({ job, least, most }: Start & Wait): boolean => !job.promotion && least === most;
+
 /** Works out the script’s `waits` from the listed starts, for Bull, an earlier script or a sample of events without a start. */
 export function findLongestWaits(starts: readonly Start[], events: Snapshot['events']): StartWaits {
   const waits = starts.flatMap((start) => {
     const wait = waitOf(start, events);
     return wait ? { ...start, ...wait } : [];
   });
-  const isPlain = ({ job, least, most }: Start & Wait): boolean => !job.promotion && least === most;
   const plain = greatest(waits.filter(isPlain), ({ most }) => most);
   const other = greatest(
     waits.filter((wait) => !isPlain(wait) && wait.most < Infinity),

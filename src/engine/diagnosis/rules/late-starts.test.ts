@@ -128,6 +128,7 @@ describe('jobs that started late', () => {
 const EVERY_5_S = `setInterval(() => queue.add('send', {}), 5000);`;
 const plainJobs = (count, options = '', data = '') =>
   `for (let i = 0; i < ${count}; i++) await queue.add('send', { ${data} }, { ${options} });`;
+const upsert = (options = '') => `await queue.upsertJobScheduler('report', { every: 3_600_000, ${options} });`;
 const AFTER_OUTAGE = 85 * SECOND;
 
 describe('every start in the sample', () => {
@@ -173,6 +174,11 @@ describe('every start in the sample', () => {
     expect((await diagnose(plainJobs(3, '', 'ms: 40_000') + worker(), 125 * SECOND)).verdict).toBe('healthy: healthy');
   });
 
+  test('leaves the lead to a rate limit that is still holding jobs back', async () => {
+    const program = plainJobs(20) + worker('', 'limiter: { max: 5, duration: 70_000 }');
+    expect((await diagnose(program, AFTER_OUTAGE)).id).toBe('worker-rate-limit');
+  });
+
   test('leads with the long waits of plain jobs if a delayed job was only a little late', async () => {
     const program = `${EVERY_5_S} ${reminders(1, 'delay: 60_000')} ${SLOW_DEPLOY}`;
     expect(await diagnose(program, AFTER_OUTAGE)).toMatchObject({
@@ -188,8 +194,6 @@ describe('every start in the sample', () => {
       title: expect.stringMatching(/^Delayed jobs started up to 1 min 1\d s late/),
     });
   });
-
-  const upsert = (options = '') => `await queue.upsertJobScheduler('report', { every: 3_600_000, ${options} });`;
 
   test.each([
     ['was delayed', upsert('startDate: Date.now() + 3000'), '1 min 12 s'],

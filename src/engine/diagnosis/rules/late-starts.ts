@@ -61,7 +61,8 @@ function plainJobsStartedLate(queue: ObservedQueue): Finding | undefined {
   const hadStopped = hadStartsStopped(plain, queue);
   const { cause, fix, lesson } = findPause(plain.readyAt, plain.at, queue) ?? explainGap(plain, hadStopped);
   return {
-    severity: hadStopped ? 'warning' : 'note',
+    // A rate limit that still holds jobs back has a finding of its own, which should lead.
+    severity: hadStopped && !(queue.limiter && queue.runnable > 0) ? 'warning' : 'note',
     title: `A job waited ${wait} before it started.`,
     value: `A recent job waited ${wait}`,
     evidence: [

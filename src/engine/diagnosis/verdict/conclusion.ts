@@ -34,7 +34,7 @@ export function conclude(queue: ObservedQueue, vitals: readonly Vital[], isContr
       id: 'healthy',
       severity: 'healthy',
       title: 'The queue looks healthy.',
-      caveat: `${coverage} A snapshot also can’t see wrong results, skipped cron runs, jobs that were never added or faults outside its sample, and it can miss duplicate schedules or a debounce that never fires.`,
+      caveat: `${coverage} A snapshot can’t see wrong results, skipped cron runs, jobs that were never added or faults outside its sample, and it can miss duplicate schedules or a debounce that never fires.`,
       evidence,
       lesson,
     };
