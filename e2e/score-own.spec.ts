@@ -325,3 +325,9 @@ test('keeps the formula when its saved settings are damaged', async ({ page }) =
   await expect(fieldOf(page)).toHaveValue('tier * 1e13 + now');
   await expect(page.getByRole('alert')).toHaveCount(0);
 });
+
+test('says why it suggests no formula for a condition', async ({ page }) => {
+  await fieldOf(page).fill('(user.subscription ? 0 : 1) * 1e9 + Date.now()');
+  await expect(page.getByText(/only uses user\.subscription in a condition.*NaN, so none is offered/)).toBeVisible();
+  await expect(page.getByRole('button', { name: /Confirm the order|strict priority|Use this formula/ })).toHaveCount(0);
+});

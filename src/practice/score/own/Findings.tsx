@@ -100,6 +100,10 @@ function Suggestion({ failure: { fix, ordering }, question, onChoose, onUse }: R
       return paragraph(
         'This formula seems to add a delay to a time. To sort by due time, replace that sum with one variable, such as `dueAt`.',
       );
+    case 'conditions':
+      return paragraph(
+        `Your formula only uses ${list(fix.names.map(code))} in a condition. A suggested formula would do arithmetic with ${fix.names.length > 1 ? 'them' : 'it'} instead, which can change the order or give \`NaN\`, so none is offered.`,
+      );
     case 'too-fine':
       return paragraph(
         `To get a suggested formula, replace ${list(fix.names.map(code))} with a variable that holds whole milliseconds, or with a counter.`,

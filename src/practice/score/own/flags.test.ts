@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parseLine } from '../formula/line.ts';
 import { finish } from '../search/find-pair.ts';
 import { check } from './check.ts';
-import { askQuestion, chooseOrder, listLostGuesses, NO_SETTINGS } from './question.ts';
+import { askQuestion, chooseOrder, NO_SETTINGS } from './question.ts';
 
 const ask = (text, settings = NO_SETTINGS, units = []) => askQuestion(parseLine(text), settings, undefined, units);
 const run = (text, ...rest) => finish(check(parseLine(text), ask(text, ...rest)));
@@ -67,11 +67,33 @@ test('prefers the range that the reader chose', () => {
   expect(run('(x ? 0 : 1) * 1e13 + now', settings).result).toBe('failed');
 });
 
-test('keeps a flag’s range for a suggested formula, which uses it as a number', () => {
-  const text = '(isPremium ? 0 : 1) * 1e6 + Date.now()';
-  const settings = chooseOrder(NO_SETTINGS, ask(text), ask(text));
-  const suggested = run(text, settings).fix.text;
-  const guesses = listLostGuesses(settings, ask(text, settings), parseLine(suggested));
-  expect(flagsOf(ask(suggested, settings, guesses))).toEqual(['isPremium']);
-  expect(run(suggested, settings, guesses).result).toBe('solved');
+function suggest(text, settings = NO_SETTINGS) {
+  const question = ask(text, settings);
+  return run(text, chooseOrder(settings, question, question)).fix;
+}
+
+test('suggests no formula that would multiply a condition, and doesn’t ask to confirm the order first', () => {
+  const text = '(user.subscription ? 0 : 1) * 1e9 + Date.now()';
+  const fix = { kind: 'conditions', names: ['user.subscription'] };
+  expect(run(text).fix).toEqual(fix);
+  expect(suggest(text)).toEqual(fix);
+  expect(suggest(text, { choices: [{ name: 'user.subscription', max: 5 }] })).toEqual(fix);
+  expect(suggest(text, { choices: [], ignoresFlags: true })).toEqual(fix);
+});
+
+test.each([...TIERS, ['x === 1 ? 0 : 1', 'x'], ['x > 0', 'x'], ['x % 2 ? 0 : 1', 'x'], ['x ? 0 : priority', 'x']])(
+  'suggests no formula for the tier %s',
+  (tier, names) => {
+    const fix = suggest(`(${tier}) * 1e6 + Date.now()`);
+    expect([fix.kind, fix.names.toSorted().join(' ')]).toEqual(['conditions', names]);
+  },
+);
+
+test.each(['x > 5 ? 5 : x', 'x || 5', 'Number(x)'])('still suggests a formula for %s, which uses the value', (tier) => {
+  expect(suggest(`(${tier}) * 1e6 + Date.now()`).kind).toBe('formula');
+});
+
+test('keeps the flag’s range that was saved with a suggested formula', () => {
+  const units = [{ name: 'isPremium', kind: 'whole', min: 0, max: 1 }];
+  expect(flagsOf(ask('-isPremium * 1e12 + Date.now()', NO_SETTINGS, units))).toEqual(['isPremium']);
 });

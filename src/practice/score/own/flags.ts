@@ -1,5 +1,13 @@
 /** Recognises flags: variables that a formula only uses as conditions, so that they are either 0 or 1. */
-import { compile, listOperations, namesIn, type Formula, type Term, type Values } from '../formula/formula.ts';
+import {
+  compile,
+  listOperations,
+  namesIn,
+  type Formula,
+  type Operator,
+  type Term,
+  type Values,
+} from '../formula/formula.ts';
 import { wordsOf } from './inputs.ts';
 
 /** The parser reads these words as names. */
@@ -19,7 +27,8 @@ export interface Flags {
 
 export const NO_FLAGS: Flags = { names: [], literals: new Map() };
 
-const isLiteral = (term: Term): boolean => term.kind === 'variable' && (TRUE.test(term.name) || FALSE.test(term.name));
+const isLiteralName = (name: string): boolean => TRUE.test(name) || FALSE.test(name);
+const isLiteral = (term: Term): boolean => term.kind === 'variable' && isLiteralName(term.name);
 
 /** Says how an operation uses each operand, given how its own result is used. */
 function listUses(term: Term, use: Use): readonly Use[] {
@@ -57,11 +66,26 @@ export function findFlags({ text, term, names }: Formula): Flags {
     }
   }
   visit(term, 'number');
-  const flags = names.filter((name) => !numbers.has(name) && !TRUE.test(name) && !FALSE.test(name));
+  const flags = names.filter((name) => !numbers.has(name) && !isLiteralName(name));
   const literals = listOperations(term)
     .filter((part) => part.operands.some(isLiteral) && namesIn(part).some((name) => flags.includes(name)))
     .flatMap(({ operands }) => operands.filter(isLiteral).flatMap(namesIn));
   return { names: flags, literals: new Map(literals.map((name) => [name, TRUE.test(name) ? '1' : '0'])) };
+}
+
+const TESTS = new Set<Operator>(['not', '<', '<=', '>', '>=', '==', '!=']);
+
+/** Lists the variables whose values can reach a term's result, instead of only deciding a test. */
+function listValues(term: Term): string[] {
+  if (term.kind !== 'operation') return namesIn(term);
+  if (TESTS.has(term.operator)) return [];
+  return term.operands.slice(term.operator === '?:' || term.operator === '&&' ? 1 : 0).flatMap(listValues);
+}
+
+/** Lists the flags, and any other variable that is only tested, as in `plan === PRO`. None of them has to be a number. */
+export function listConditions(formula: Formula): string[] {
+  const [flags, values] = [findFlags(formula).names, listValues(formula.term)];
+  return formula.names.filter((name) => flags.includes(name) || !(values.includes(name) || isLiteralName(name)));
 }
 
 const isConditional = (term: Term): boolean => term.kind === 'operation' && ['?:', '&&', '||'].includes(term.operator);

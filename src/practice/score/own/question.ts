@@ -130,11 +130,10 @@ export function chooseInput(settings: Settings, { name, kind }: Input, change: P
   return { ...settings, choices: [...rest, { ...earlier, ...change, name }] };
 }
 
-/** Lists the guessed units and flags that a suggested formula would lose, because it lacks what they came from. */
+/** Lists the guessed units that a suggested formula would lose, because it lacks what they came from. */
 export function listLostGuesses(settings: Settings, { inputs }: Question, suggested: Formula): Choice[] {
   const next = askQuestion(suggested, settings).inputs;
-  return inputs.flatMap(({ name, kind, min, max, isFlag }): Choice[] => {
-    if (isFlag) return [{ name, kind, min, max }];
-    return next.some((input) => input.name === name && input.kind !== kind) ? [{ name, kind }] : [];
-  });
+  return inputs.flatMap(({ name, kind }) =>
+    next.some((input) => input.name === name && input.kind !== kind) ? [{ name, kind }] : [],
+  );
 }

@@ -12,7 +12,7 @@ export interface Saved {
   readonly settings: Settings;
   /** The title of the example that this is, until its formula is edited. */
   readonly example?: string | undefined;
-  /** The guessed units and flags' ranges that a suggested formula was checked in, until it is edited. */
+  /** The guessed units that a suggested formula was checked in, until it is edited. Older texts add flags' ranges. */
   readonly units?: Choice[] | undefined;
 }
 

@@ -3,6 +3,7 @@ import { parseLine, type Line } from '../formula/line.ts';
 import { searchInSteps, type Steps } from '../search/find-pair.ts';
 import type { Ordering, Variable } from '../search/ordering.ts';
 import { listPackings } from '../search/packing.ts';
+import { listConditions } from './flags.ts';
 import { isKnownClock, listDelays } from './inputs.ts';
 import { listOthers, type Question } from './question.ts';
 import { isTooFine } from './rescale.ts';
@@ -12,8 +13,8 @@ export type Fix =
   | { readonly kind: 'formula'; readonly text: string }
   /** No packing fits. `bits` is the size of the tightest. */
   | { readonly kind: 'too-wide'; readonly bits: number }
-  /** A packing would drop these variables, or can't hold their unit. */
-  | { readonly kind: 'not-keys' | 'too-fine'; readonly names: readonly string[] }
+  /** A packing would treat these variables as numbers, would drop them, or can't hold their unit. */
+  | { readonly kind: 'conditions' | 'not-keys' | 'too-fine'; readonly names: readonly string[] }
   /** A packing would destroy a due time, and could reverse an order that is only a guess. */
   | { readonly kind: 'due-time' | 'unconfirmed' };
 
@@ -21,6 +22,10 @@ export type Fix =
 export function* suggestFix(original: Line, question: Question, effort: number): Steps<Fix> {
   const { inputs, keys, isHighestFirst } = question;
   if (listDelays(inputs).length > 0) return { kind: 'due-time' };
+  const conditions = listConditions(original).filter((name) =>
+    inputs.some((input) => input.name === name && input.kind !== 'constant'),
+  );
+  if (conditions.length > 0) return { kind: 'conditions', names: conditions };
   const [others, fine] = [listOthers(question), inputs.filter(isTooFine)];
   if (fine.length > 0) return { kind: 'too-fine', names: fine.map(({ name }) => name) };
   if (others.length > 0) return { kind: 'not-keys', names: others.map(({ name }) => name) };
