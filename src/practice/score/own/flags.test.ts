@@ -97,3 +97,32 @@ test('keeps the flag’s range that was saved with a suggested formula', () => {
   const units = [{ name: 'isPremium', kind: 'whole', min: 0, max: 1 }];
   expect(flagsOf(ask('-isPremium * 1e12 + Date.now()', NO_SETTINGS, units))).toEqual(['isPremium']);
 });
+
+test.each([
+  '(isRetry ? 1e13 : 0)',
+  '(retry ? 1e13 : 0)',
+  '(job.backoff ? 1e13 : 0)',
+  '!delayMs * 1e13',
+  'Number(should_wait) * 1e13',
+  'hasTimeout * 1e13',
+])('doesn’t take the flag in %s for a delay', (tier) => {
+  expect(run(`${tier} + priority * 1e13 + Date.now()`)).toMatchObject({ result: 'failed', dueTime: undefined });
+  expect(run(`${tier} + dueAt`).dueTime).toBe('dueAt');
+});
+
+test('still finds a delay that isn’t a flag, or that a released link had', () => {
+  expect(ask('now + can_retry_after_ms').inputs[1].maxGap).toBe(0);
+  expect(ask('now + (delay ? delay : 0)').inputs[1].maxGap).toBe(0);
+  expect(ask('now + (isRetry ? 1e13 : 0)', { choices: [], ignoresFlags: true }).inputs[1].maxGap).toBe(0);
+});
+
+test.each([
+  ['now + (isRetry ? backoff : 0)', 'solved'],
+  ['isBulk ? now + delay : now', 'solved'],
+  ['now + isRetry * retryDelay', 'solved'],
+  ['now + (isRetry ? 2 ** attempts * 1000 : 0)', 'solved'],
+  ['(isRetry ? 1e13 : 0) + priority * 1e13 + now + delay', 'failed'],
+  ['(isRetry ? 1e13 + backoff : 0) + priority * 1e13 + now', 'failed'],
+])('tells a flag that switches a delay on from a tier in %s', (text, result) => {
+  expect(run(text).result).toBe(result);
+});

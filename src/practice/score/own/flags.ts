@@ -8,12 +8,12 @@ import {
   type Term,
   type Values,
 } from '../formula/formula.ts';
-import { wordsOf } from './inputs.ts';
+import { QUESTION, wordsOf } from './inputs.ts';
 
 /** The parser reads these words as names. */
 const TRUE = /^true$/i;
 const FALSE = /^(?:false|null|nil|none|undefined)$/i;
-const FLAG_NAME = /\b(?:is|has|was|can|should|needs)\b|\b(?:flag|vip|premium|urgent)$/;
+const FLAG_NAMES = [QUESTION, /\b(?:vip|premium|urgent)$/];
 const UNARY_PLUS = /(?:^|[-+*/(,?:] ?)\+$/;
 
 /** A conversion such as `Number(x)` also reads a number from a string, so there the name has to suggest a flag. */
@@ -62,7 +62,7 @@ export function findFlags({ text, term, names }: Formula): Flags {
       part.operands.forEach((operand, index) => visit(operand, uses[index] ?? 'number'));
     } else if (part.kind === 'variable' && use !== 'condition') {
       const isConverted = use === 'conversion' || UNARY_PLUS.test(text.slice(0, part.start));
-      if (!isConverted || !FLAG_NAME.test(wordsOf(part.name))) numbers.add(part.name);
+      if (!isConverted || !FLAG_NAMES.some((words) => words.test(wordsOf(part.name)))) numbers.add(part.name);
     }
   }
   visit(term, 'number');

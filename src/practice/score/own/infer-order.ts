@@ -18,14 +18,32 @@ const CONDITIONAL = new Set(['?:', '&&', '||']);
 
 const valueAt = (input: Input, offset: number): number => toFormulaUnit(input, Math.min(input.min + offset, input.max));
 
+/** Lists the delays, and the flags whose effect is mostly to switch one on, as in `isRetry ? backoff : 0`. */
+export function listHeld(formula: Formula, inputs: readonly Input[]): Input[] {
+  const filled = fillConstants(formula, inputs, LARGE);
+  const variables = inputs.filter(({ name }) => filled.names.includes(name));
+  const delays = listDelays(variables);
+  const withDelaysAt = (end: 'min' | 'max'): Input[] =>
+    variables.map((input) => (delays.includes(input) ? { ...input, min: input[end], max: input[end] } : input));
+  const switches = variables.filter(({ isBoolean }, index) => {
+    if (!isBoolean || delays.length === 0) return false;
+    const [short, long] = [
+      findWeight(filled, withDelaysAt('min'), index),
+      findWeight(filled, withDelaysAt('max'), index),
+    ];
+    return Math.abs(long - short) > Math.abs(short);
+  });
+  return [...delays, ...switches];
+}
+
 /** Infers the keys and their directions. There are no keys if the formula has no variables. */
 export function inferOrder(formula: Formula, inputs: readonly Input[]): Order {
   const filled = fillConstants(formula, inputs, LARGE);
   const variables = inputs.filter(({ name }) => filled.names.includes(name));
-  const delays = listDelays(variables);
+  const held = listHeld(formula, inputs);
   const weighted = variables
     .map((input, index) => ({ input, weight: findWeight(filled, variables, index) }))
-    .filter(({ input }) => !delays.includes(input) && input.min !== input.max)
+    .filter(({ input }) => !held.includes(input) && input.min !== input.max)
     .toSorted(
       (a, b) => Math.abs(b.weight) - Math.abs(a.weight) || Number(isRising(a.input)) - Number(isRising(b.input)),
     )

@@ -12,6 +12,8 @@ export interface Input extends Omit<Variable, 'kind'> {
   readonly value?: string | undefined;
   /** Set if the formula only uses it as a condition, and it ranges from 0 to 1. */
   readonly isFlag?: boolean | undefined;
+  /** Set for a flag with any range, and for a name such as `isRetry`. Neither is an amount of time. */
+  readonly isBoolean?: boolean | undefined;
 }
 
 export const listFlags = (inputs: readonly Input[]): string[] =>
@@ -37,6 +39,7 @@ export const wordsOf = (name: string): string =>
     .trim()
     .toLowerCase();
 
+export const QUESTION = /\b(?:is|has|was|can|should|needs)\b|\bflag$/;
 const PRIORITY = /\b(?:p|pri|prio|priority|tier)\b/;
 const POINTS = /\b(?:points?|score|votes?|likes|wins|kills|xp|bid)\b/;
 const DURATION =
@@ -54,6 +57,10 @@ const UNITS: readonly (readonly [RegExp, TimeUnit])[] = [
   [/\bto f$/, 'fractional-seconds'],
   [/\b(?:s|secs?|seconds?|unix|to i)$/, 'seconds'],
 ];
+
+/** Whether a name asks a question, as `isRetry` does. One with a unit, such as `can_retry_after_ms`, doesn't. */
+export const isBooleanName = (name: string): boolean =>
+  QUESTION.test(wordsOf(name)) && !TIME_WITH_UNIT.test(wordsOf(name));
 
 function isConstantName(name: string): boolean {
   const last = name.split(/\.|->|::/).at(-1)!;
@@ -108,7 +115,7 @@ export const isPoints = ({ name, kind }: Input): boolean => kind === 'whole' && 
 /** Lists the inputs that seem to be a delay that is added to an enqueue time. */
 export function listDelays<T extends Input>(inputs: readonly T[]): T[] {
   const delays = inputs.filter(
-    ({ name, kind }) => kind === 'whole' && DELAYS.some((delay) => delay.test(wordsOf(name))),
+    ({ name, kind, isBoolean }) => kind === 'whole' && !isBoolean && DELAYS.some((delay) => delay.test(wordsOf(name))),
   );
   return inputs.some(isEnqueueTime) ? delays : [];
 }
@@ -118,7 +125,10 @@ export function listDelays<T extends Input>(inputs: readonly T[]): T[] {
  * priority only if there is a due time, because in a formula with a delay it is more often a count of attempts.
  */
 export function findPrioritizedDueTime(inputs: readonly Input[], firstKey = ''): string | undefined {
-  const isFamiliar = [POINTS, DURATION, ...DELAYS].some((words) => words.test(wordsOf(firstKey)));
+  const isBoolean = inputs.find(({ name }) => name === firstKey)?.isBoolean;
+  const isFamiliar = [POINTS, ...(isBoolean ? [] : [DURATION, ...DELAYS])].some((words) =>
+    words.test(wordsOf(firstKey)),
+  );
   const dueTime = inputs.find(({ isDeadline }) => isDeadline);
   const guessedPriority = dueTime && !isFamiliar ? firstKey : undefined;
   const isPriority = ({ name, kind }: Input): boolean =>

@@ -2,8 +2,8 @@
 import type { Formula } from '../formula/formula.ts';
 import { fillConstants } from './constants.ts';
 import { findFlags, NO_FLAGS } from './flags.ts';
-import { inferOrder, type Order } from './infer-order.ts';
-import { findKindInContext, guessInput, isKnownClock, listDelays, type Input } from './inputs.ts';
+import { inferOrder, listHeld, type Order } from './infer-order.ts';
+import { findKindInContext, guessInput, isBooleanName, isKnownClock, type Input } from './inputs.ts';
 
 export const MAX_VARIABLES = 8;
 
@@ -60,8 +60,10 @@ export function askQuestion(formula: Formula, settings: Settings, example = NO_S
       guess = { name, kind: 'whole', min: 0, max: 1, isFlag: (chosen?.min ?? 0) === 0 && (chosen?.max ?? 1) === 1 };
     const isKindGuessed = chosen?.kind === undefined && !isClock;
     const isRangeGuessed = guess.kind !== 'constant' && chosen?.max === undefined;
+    const isBoolean = flags.names.includes(name) || (!settings.ignoresFlags && isBooleanName(name));
     return {
       ...guess,
+      ...(isBoolean && { isBoolean }),
       ...(guess.kind === guessInput(name).kind && suggested),
       ...chosen,
       isKindGuessed,
@@ -74,11 +76,11 @@ export function askQuestion(formula: Formula, settings: Settings, example = NO_S
   const fitted = settings.order && fitOrder(settings.order, used, inferred);
   const { keys, isHighestFirst } = fitted ?? example.order ?? inferred;
   const isKey = (name: string): boolean => keys.some((key) => key.name === name);
-  const delays = listDelays(used);
+  const held = listHeld(formula, used);
   const others = used
     .filter(({ name }) => !isKey(name))
     // A longer delay is meant to put a job behind, so only jobs with the same delay are compared.
-    .map((input) => (delays.includes(input) ? { maxGap: 0, ...input } : input));
+    .map((input) => (held.includes(input) ? { maxGap: 0, ...input } : input));
   const isOrderGuessed = fitted === undefined || fitted !== settings.order;
   return {
     inputs: [...keys.map(({ name }) => describe(name)), ...others],
