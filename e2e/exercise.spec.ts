@@ -99,3 +99,19 @@ test('a fix that only changes the timing is shown the order of commands that bre
   await expect(result).toContainText(/Solved\..*Every charge was right/, { timeout: 60_000 });
   await expect(card.getByText(/^Why our fix works:.*idempotency key/)).toBeVisible();
 });
+
+test('marks the line that sent a refused command', async ({ page }) => {
+  test.slow();
+  const card = page.getByRole('region', { name: 'The champion drops down the leaderboard' });
+  await page.goto('/r4-05/the-score-update-path/');
+  await card.getByRole('button', { name: 'Open the exercise' }).click();
+  await card
+    .getByRole('textbox', { name: /board\.js/ })
+    .getByText('zadd')
+    .click();
+  for (const key of ['End', 'ArrowLeft', 'ArrowLeft']) await page.keyboard.press(key);
+  await page.keyboard.insertText(", 'GT'");
+  await card.getByRole('button', { name: 'Check', exact: true }).click();
+  await expect(card.getByRole('status', { name: 'Result' })).toContainText('on line 7 of your code');
+  await expect(card.locator('.cm-error')).toContainText("await redis.zadd('board', points, player, 'GT');");
+});

@@ -65,6 +65,34 @@ describe('errors', () => {
     expect(processes[0].endedAt).toBeDefined();
   });
 
+  test.each([
+    "await redis.zadd('k', 1, 'm', 'GT');",
+    "return redis.call('ZADD', 'k', 'x', 'm');",
+    "redis.zadd('k', 'x', 'm');",
+    "await redis.zadd('k',\nscore(), 'm');",
+    "await Promise.all([redis.zadd('k', 'x', 'm'),\nredis.get('k')]);",
+    "try { await redis.zadd('k', 'x', 'm'); }\ncatch (error) { throw error; }",
+    "await redis.sendCommand(new Redis.Command('nope'));",
+    "await redis.eval('return nope()', 0);",
+    "redis.defineCommand('f', { numberOfKeys: 0, lua: 'return nope()' }); await redis.f();",
+    "await new Redis().zadd('k', 'x', 'm');",
+    "await new Redis({ enableAutoPipelining: true }).zadd('k', 'x', 'm');",
+    "await new Redis.Cluster([{ host: 'redis.example', port: 7000 }]).zadd('k', 'x', 'm');",
+    "const batch = redis.pipeline().zadd('k', 'x', 'm');\nthrow (await batch.exec())[0][0];",
+    "const batch = redis.multi().zadd('k');\nawait batch.get('k').exec();",
+    "const batch = redis.multi().zadd('k', 'x', 'm');\nthrow (await batch.get('k').exec())[0][0];",
+    "await redis.set('bull:q:id', 'x'); await queue.add('x', {});",
+  ])('a refused command is blamed on the line that sent it: %s', async (statement) => {
+    const { errors } = await runSource(`${QUEUE} const redis = new Redis();
+      async function send() {
+        ${statement}
+      }
+      function score() { return 'x'; }
+      await redis.ping();
+      await Promise.all([send(), score()]);`);
+    expect(errors).toMatchObject([{ line: 3, message: expect.stringContaining('ReplyError') }]);
+  });
+
   test("a printed stack has only the reader's frames", async () => {
     const { printed } = await runSource('\nconsole.error(new Error("x"))');
     expect(printed).toEqual(['Error: x', expect.stringContaining('app.js:2')]);

@@ -16,14 +16,19 @@ export function lineInStack(error: unknown): number | undefined {
   return frameInStack(error)?.line;
 }
 
-/** The innermost line of the reader's file on the call stack, if there is one. */
-export function callingLine(): number | undefined {
+/** Captures the call stack. Most of the cost comes later, and only if the stack is read. */
+export function captureStack(): Error {
   // V8 keeps ten frames by default, and a library can use them all.
   const limit = Error.stackTraceLimit;
   Error.stackTraceLimit = 50;
   const error = new Error('A stack trace.');
   Error.stackTraceLimit = limit;
-  return lineInStack(error);
+  return error;
+}
+
+/** The innermost line of the reader's file on the call stack, if there is one. */
+export function callingLine(): number | undefined {
+  return lineInStack(captureStack());
 }
 
 /** Removes stack frames in the bundled libraries and the lab itself from printed text. */

@@ -35,3 +35,10 @@ test('suggests the command that was misspelt', async () => {
   const { findings } = await checkExercise(exercise, source, (spec) => run(spec));
   expect(findings[0]!.text).toMatch(/is not a function\. Did you mean `zadd`\?$/);
 });
+
+test('names the line that sent a refused command', async () => {
+  const exercise = EXERCISES.get('high-scores')!;
+  const source = exercise.starter.source.replace('points, player)', "points, player, 'GT')");
+  const { findings } = await checkExercise(exercise, source, (spec) => run(spec));
+  expect(findings[0]!.text).toMatch(/on line 7 of your code\. ReplyError: ERR syntax error/);
+});

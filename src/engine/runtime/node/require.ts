@@ -1,5 +1,6 @@
 import { Buffer } from './buffer.ts';
 import { loadLibraries, type Libraries } from '../libraries.ts';
+import { blameRefusedCommands } from '../refused-commands.ts';
 import { explainUnsupported } from '../modules/unsupported.ts';
 import type { VirtualProcess } from '../virtual-process.ts';
 import { assert } from './assert.ts';
@@ -56,13 +57,20 @@ export function createRequire(process: VirtualProcess, globals: Globals): Requir
   const dotenv = createDotenv(process.world.spec.files, (globals.process as ProcessObject).env);
   let libraries: Libraries | undefined;
 
+  function load(): Libraries {
+    const loaded = loadLibraries(() => process, watchTimers(process, globals), builtins);
+    // The checker's shared copy goes without this, because it records its own lines, and only for the trial it shows.
+    blameRefusedCommands(loaded.ioredis, process);
+    return loaded;
+  }
+
   function importModule(name: string): unknown {
     const builtin = name.replace(/^node:/, '');
     if (Object.hasOwn(builtins, builtin)) return builtins[builtin];
     const library = BULLMQ_SCRIPT.test(name)
       ? 'scripts'
       : (['bullmq', 'ioredis'] as const).find((known) => known === name);
-    if (library) return (libraries ??= loadLibraries(() => process, watchTimers(process, globals), builtins))[library];
+    if (library) return (libraries ??= load())[library];
     if (name === 'lab:supervisor') return process.world.supervise?.(process);
     if (name === 'dotenv') return dotenv;
     if (/^dotenv\/config(?:\.js)?$/.test(name)) {
