@@ -479,6 +479,18 @@ test('starting again brings back the options that a challenge needs', async ({ p
   await expect(figure.locator('[data-goal="all-wait"]')).toHaveAttribute('data-reached');
 });
 
+test('the sweep’s challenge ticks while a job isn’t due yet', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const figure = await openFigure(page, 'sweep-routes', '/r4-01/sweep-on-the-workers-path/');
+  const clock = figure.getByRole('slider', { name: 'now' });
+  for (let second = 12; second > 8; second--) await clock.press('ArrowLeft');
+  await expect(figure).toContainText('At 21:00:08');
+  await press('Options')(figure);
+  for (const job of ['report', 'alert']) await choose(`Give ${job}`, 'no priority')(figure);
+  await press('Finish job')(figure);
+  await expect(figure.locator('[data-goal="all-wait"]')).toHaveAttribute('data-reached');
+});
+
 test('the legend of the three-worker race says that a job ran more than once, not twice', async ({ page }) => {
   const address = '/r4-01/zrangebyscore-promotion/?claim-race=1.workers-3.survey';
   const stage = (await openFigure(page, 'claim-race', address)).locator('[data-stage]');

@@ -117,3 +117,33 @@ test('starts again with all four jobs stuck behind the long job', () => {
   expect(state).toEqual(frameAfter('1.clock-12').state);
   expect(keys.list(MAIL.active)).toEqual([]);
 });
+
+const [allWait] = sweepRoutes.goals;
+const REMOVE_BOTH = 'prioritize-report-0.prioritize-alert-0';
+
+test.each([0, 4, 5, 7, 8, 10, 11, 20])(
+  'removing both priorities and finishing meets the challenge at %i s',
+  (second) => {
+    expect(allWait.isReached(frameAfter(`1.clock-${second}.${REMOVE_BOTH}`))).toBe(false);
+    expect(allWait.isReached(frameAfter(`1.clock-${second}.${REMOVE_BOTH}.next`))).toBe(true);
+  },
+);
+
+test.each([
+  ['1.clock-5.prioritize-report-0.next', false],
+  ['1.clock-5.prioritize-report-0.next.prioritize-alert-0.next', true],
+  [`1.clock-0.next.next.next.${REMOVE_BOTH}.next`, true],
+  [`1.clock-0.next.${REMOVE_BOTH}`, false],
+  [`1.clock-12.${REMOVE_BOTH}.prioritize-digest-1.next`, false],
+])('judges whether %s meets the challenge', (link, isReached) => {
+  expect(allWait.isReached(frameAfter(link))).toBe(isReached);
+});
+
+test.each([
+  ['1.clock-4.next', false],
+  ['1.clock-5.prioritize-report-0.next', false],
+  ['1.clock-5.next', true],
+  ['1.clock-5.add-0-fifo.next', true],
+])('judges whether %s has swept a priority that had to be removed', (link, needsReset) => {
+  expect(allWait.needsReset(frameAfter(link))).toBe(needsReset);
+});

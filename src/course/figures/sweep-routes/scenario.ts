@@ -195,6 +195,10 @@ function begin(context: ActionContext<unknown>, second = 5): Result<SweepState> 
   return look(context, OPENS + second * 1000, DELAYED);
 }
 
+/** Lists the jobs that had a priority at the start and still have one. */
+const listStillPrioritized = ({ jobs }: SweepState): DelayedJob[] =>
+  jobs.filter(({ id, priority }) => priority > 0 && DELAYED.some((job) => job.id === id && job.priority > 0));
+
 /** A worker’s sweep routes each due job by its priority. */
 export const sweepRoutes: Scenario<SweepState, SweepActions> = {
   id: 'sweep-routes',
@@ -226,8 +230,12 @@ export const sweepRoutes: Scenario<SweepState, SweepActions> = {
     {
       name: 'all-wait',
       text: 'Remove both priorities in Options, and finish the job.',
-      isReached: ({ state: { moved } }) => moved.length >= DELAYED.length && moved.every(({ tier }) => tier === 0),
-      needsReset: ({ keys }) => keys.sortedSet(MAIL.delayed).length < DELAYED.length,
+      isReached: ({ state }) =>
+        state.finished !== undefined &&
+        listStillPrioritized(state).length === 0 &&
+        state.moved.every(({ tier }) => tier === 0),
+      needsReset: ({ state, keys }) =>
+        listStillPrioritized(state).some(({ id }) => !keys.sortedSet(MAIL.delayed).some(({ member }) => member === id)),
     },
   ],
 };
