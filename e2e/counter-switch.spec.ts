@@ -74,3 +74,20 @@ test.describe('in an embed', () => {
     await expectInView(figure);
   });
 });
+
+test('only `abc` completes the challenge that names it', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const figure = await openFigure(page, 'counter-toggle', '/r4-03/fifo-within-a-tier/');
+  const goal = figure.locator('[data-goal="first-come"]');
+  async function add(name: string): Promise<void> {
+    await figure.getByRole('textbox', { name: 'Job name' }).fill(name);
+    await figure.getByRole('button', { name: 'Add job' }).click();
+  }
+  await figure.getByRole('switch', { name: 'INCR counter' }).click();
+  await figure.getByRole('button', { name: 'Options' }).click();
+  await add('10');
+  await expect(figure).toContainText('Your job runs 4th');
+  await expect(goal).not.toHaveAttribute('data-reached');
+  await add('abc');
+  await expect(goal).toHaveAttribute('data-reached');
+});

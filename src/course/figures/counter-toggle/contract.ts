@@ -7,6 +7,6 @@ export const gestures: readonly Gesture[] = [
   (figure) => figure.locator('.incr-counter:visible').click(),
 ];
 
-export const goals = { 'first-come': '1.counter-on.add-Zulu', 'jump-the-queue': '1.add-Zulu' };
+export const goals = { 'first-come': '1.counter-on.add-abc', 'jump-the-queue': '1.add-Zulu' };
 
 export const crowded = ['.add-WWWWWWWWWWWW.add-mmmmmmmmmmmm', '.add-Zulu.add-a.counter-on'];

@@ -124,8 +124,23 @@ test('keeps the moments of a later flip, for the player and for paused links', (
 test.each([
   ['1.counter-on.add-abc', true],
   ['1.add-Zulu.counter-on.add-abc', true],
+  ['1.counter-on.add-abc.add-zz', true],
+  ['1.counter-on.add-abc_20', true],
+  // The name is taken by then, but the switch adds the job again.
+  ['1.add-abc.add-zz.counter-on', true],
   ['1.add-abc', false],
   ['1.counter-on.add-zz', false],
-])('judges whether %s keeps `abc` at the back', (link, isReached) => {
+  ['1.counter-on.add-10', false],
+  ['1.counter-on.add-abcd', false],
+  ['1.add-Zulu.counter-on', false],
+])('judges whether %s adds `abc` with the counter on', (link, isReached) => {
   expect(counterToggle.goals[0].isReached(new Replay(counterToggle, link).view().frame)).toBe(isReached);
+});
+
+test.each([
+  ['1.add-10', false],
+  ['1.add-abc.add-zz', false],
+  ['1.add-zz.add-10', true],
+])('judges whether %s leaves no room for `abc`', (link, needsReset) => {
+  expect(counterToggle.goals[0].needsReset(new Replay(counterToggle, link).view().frame)).toBe(needsReset);
 });

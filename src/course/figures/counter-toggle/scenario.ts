@@ -130,8 +130,8 @@ function add(context: ActionContext<CounterToggleState>, name: string): Result<C
 
 const headOf = ({ keys }: Frame<CounterToggleState>): string | undefined => keys.sortedSet(MAIL.prioritized)[0]?.member;
 
-/** Whether a name sorts ahead of all the initial jobs. */
-const sortsFirst = (name?: string): boolean => !!name && INITIAL_JOBS.every((other) => name < other);
+/** Ignores spaces around the name, because a phone's keyboard can add one. */
+const hasAbc = ({ arrivals }: CounterToggleState): boolean => arrivals.some((name) => name.trim() === 'abc');
 
 /** Jobs of one priority, with and without an arrival number in the score. */
 export const counterToggle: Scenario<CounterToggleState, CounterToggleActions> = {
@@ -152,8 +152,8 @@ export const counterToggle: Scenario<CounterToggleState, CounterToggleActions> =
     {
       name: 'first-come',
       text: 'With the counter on, add the job `abc` in Options. Where does it go?',
-      isReached: ({ keys }) => sortsFirst(keys.sortedSet(MAIL.prioritized).at(-1)?.member),
-      needsReset: ({ state: { arrivals } }) => arrivals.length === MAX_JOBS && !sortsFirst(arrivals.at(-1)),
+      isReached: ({ state }) => state.counter === 'on' && hasAbc(state),
+      needsReset: ({ state }) => state.arrivals.length === MAX_JOBS && !hasAbc(state),
     },
     {
       name: 'jump-the-queue',
