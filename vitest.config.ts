@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { defaultExclude, defineConfig } from 'vitest/config';
 import { parseCLI } from 'vitest/node';
@@ -7,13 +7,7 @@ import { virtualModules } from './src/site/build/virtual-modules.ts';
 /** Set by `npm test`, which adds up the results of its steps. */
 const report = process.env.VITEST_JSON_OUTPUT_FILE;
 
-const FOLDERS = ['src', 'scripts', 'tests', 'bench', 'examples/starter/test'];
-
-/** Lists a folder's test files. This also runs on Node 20, which has no `globSync`. */
-const listTests = (folder: string): string[] =>
-  readdirSync(new URL(folder, import.meta.url), { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith(folder.startsWith('examples') ? '.test.js' : '.test.ts'))
-    .map((file) => `${folder}/${file.replaceAll('\\', '/')}`);
+const TEST_FILES = ['{src,scripts,tests,bench}/**/*.test.ts', 'examples/starter/test/**/*.test.js'];
 
 /** Calls that patch globals or reset modules. `createRedis` patches Node's timers and sockets, and `Both` the clock. */
 const PATCHES =
@@ -22,7 +16,7 @@ const PATCHES =
 const needsOwnProcess = (file: string): boolean =>
   file.startsWith('src/engine/testing/') || PATCHES.test(readFileSync(new URL(file, import.meta.url), 'utf8'));
 
-const tests = FOLDERS.flatMap(listTests);
+const tests = globSync(TEST_FILES, { cwd: import.meta.dirname }).map((file) => file.replaceAll('\\', '/'));
 const isolated = tests.filter(needsOwnProcess);
 const shared = tests.filter((file) => !isolated.includes(file));
 

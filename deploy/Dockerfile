@@ -1,6 +1,6 @@
 # The course behind nginx: docker build -f deploy/Dockerfile -t course . && docker run -p 8080:80 course
 # Under a path: --build-arg BASE_PATH=/x
-FROM node:24-bookworm-slim AS build
+FROM node:26-bookworm-slim AS build
 WORKDIR /course
 COPY . .
 ARG SITE_URL BASE_PATH REPOSITORY_URL

@@ -18,25 +18,16 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        steps: [types lint differential oldest-node, unit, build browser, build published engines]
+        steps: [types lint differential, unit, build browser, build published engines]
     runs-on: ubuntu-latest
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      # If this download fails, the oldest-node step is skipped.
-      - if: contains(matrix.steps, 'oldest-node')
-        id: oldest
-        continue-on-error: true
-        uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
-        with:
-          node-version: '20.19'
-      - if: steps.oldest.outcome == 'success'
-        run: echo "OLDEST_NODE=$(command -v node)" >> "$GITHUB_ENV"
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: '24'
+          node-version: '26'
           cache: npm
       - run: npm ci
       # Ubuntu only packages Chromium as a snap.
@@ -57,15 +48,12 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: '24'
+          node-version: '26'
           cache: npm
       - run: npm ci
       - name: Build the site and the package
         run: npm pack
-      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
-        with:
-          node-version: '20.19'
-      - name: Install and run the package on the oldest supported Node
+      - name: Install and run the package
         shell: bash
         run: |
           mkdir "$RUNNER_TEMP/install"

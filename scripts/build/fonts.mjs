@@ -1,6 +1,6 @@
 /*
  * Cuts the site's fonts down to the characters in src/site/fonts/charset.ts and writes them, with the @font-face rules
- * that go with them, to src/site/fonts/. Run by hand under Node 24 after a change there: `node scripts/build/fonts.mjs`.
+ * that go with them, to src/site/fonts/. Run by hand after a change there: `node scripts/build/fonts.mjs`.
  */
 import { readFile, writeFile } from 'node:fs/promises';
 import * as opentype from 'opentype.js/dist/opentype.mjs';

@@ -14,6 +14,6 @@ export async function bundleCli(outDir) {
     // See scripts/build/vite.mjs.
     resolve: { preserveSymlinks: true },
     ssr: { noExternal: true },
-    build: { ssr: fileURLToPath(new URL('cli.ts', import.meta.url)), target: 'node20.19', outDir, emptyOutDir: true },
+    build: { ssr: fileURLToPath(new URL('cli.ts', import.meta.url)), target: 'node26', outDir, emptyOutDir: true },
   });
 }

@@ -1,4 +1,4 @@
-/** The installed package's command line. It and everything it imports must run on Node 20.19. */
+/** The installed package's command line. */
 import { parseArgs } from 'node:util';
 import { PORT_FLAG, PORT_VARIABLE } from '../serve/port.mjs';
 import { serveCourse } from '../serve/serve-course.ts';

@@ -20,8 +20,7 @@ export function tryInstall(program) {
   if (program === 'redis-server' && !process.env.REDIS_SERVER && !onPath(CONDA_REDIS)) installFromConda(program, '7.2');
   const found = findProgram(program);
   if (found) return found;
-  if (program === 'node-20.19') installFromConda('nodejs', '20.19', program);
-  else installFromApt(program);
+  installFromApt(program);
   return findProgram(program);
 }
 

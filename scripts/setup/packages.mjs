@@ -1,7 +1,6 @@
 // @ts-check
 import { spawnSync } from 'node:child_process';
 import { statSync } from 'node:fs';
-import { delimiter } from 'node:path';
 import { exitWith, log, needWritable } from '../cli.mjs';
 
 /** Runs `npm ci` if the packages are missing or older than the lock file. Exits on failure. */
@@ -14,11 +13,8 @@ export function ensurePackages() {
   const cache = process.env.npm_config_cache;
   if (cache) needWritable(cache, 'Set npm_config_cache to a writable folder.');
   log('Installing the npm packages …');
-  // `npm ci` deletes node_modules, so it must not run on a Node from there.
-  const folders = (process.env.PATH ?? '').split(delimiter).filter((folder) => !folder.includes('node_modules'));
   const flags = '--include=dev --include=optional --no-global --no-dry-run --ignore-scripts --loglevel=error';
-  const env = { ...process.env, PATH: folders.join(delimiter) };
-  const { status } = spawnSync(`npm ci ${flags}`, { shell: true, env, stdio: ['ignore', 2, 2] });
+  const { status } = spawnSync(`npm ci ${flags}`, { shell: true, stdio: ['ignore', 2, 2] });
   if (status !== 0) exitWith({ message: 'The npm packages could not be installed.' });
 }
 

@@ -33,7 +33,6 @@ const PROGRAMS = {
   'webkit2gtk-driver': { variable: 'WEBKIT_DRIVER', names: ['WebKitWebDriver'] },
   xvfb: { variable: 'XVFB', names: ['Xvfb'] },
   nginx: { variable: 'NGINX', names: ['nginx', '/usr/sbin/nginx', join(TOOLCHAIN, 'apt/usr/sbin/nginx')] },
-  'node-20.19': { variable: 'OLDEST_NODE', names: [join(TOOLCHAIN, 'node-20.19/bin/node')] },
 };
 
 /**

@@ -13,12 +13,11 @@ export const TOOLCHAIN = fileURLToPath(new URL('../../node_modules/.cache/toolch
  * Installs a conda-forge package if micromamba exists. Logs failures instead of throwing, since callers have a fallback.
  * @param {string} name
  * @param {string} version
- * @param {string} folder keeps two versions of one package apart
  */
-export function installFromConda(name, version, folder = name) {
+export function installFromConda(name, version) {
   const micromamba = onPath('micromamba');
   if (!micromamba) return;
-  const prefix = join(TOOLCHAIN, folder);
+  const prefix = join(TOOLCHAIN, name);
   log(`Installing ${name} ${version} from conda-forge into ${prefix} …`);
   rmSync(prefix, { recursive: true, force: true });
   const args = ['create', '-q', '-y', '-p', prefix, '--override-channels', '-c', 'conda-forge', `${name}=${version}`];

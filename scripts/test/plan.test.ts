@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { planRun } from './plan.ts';
 
 const QUICK_STEPS = ['types', 'lint', 'unit', 'differential', 'build', 'browser'];
-const ALL_STEPS = ['types', 'lint', 'unit', 'differential', 'oldest-node', 'build', 'browser', 'published', 'engines'];
+const ALL_STEPS = ['types', 'lint', 'unit', 'differential', 'build', 'browser', 'published', 'engines'];
 
 test.each([
   { args: [], names: QUICK_STEPS, shouldRecord: false },

@@ -13,7 +13,6 @@ test('carries on after a step fails', () => {
   expect(namesOf(runWith({ types: [], unit: [], browser: [] }), 'passed')).toEqual([
     'lint',
     'differential',
-    'oldest-node',
     'build',
     'published',
     'engines',
@@ -26,13 +25,6 @@ test('skips the steps that need a build that failed, and says so', () => {
   expect(describeFailures(outcomes)[1]).toBe(
     'browser did not run, because build failed.\n  Rerun: npm test -- build browser',
   );
-});
-
-test('reruns a failure on the oldest Node by its step, because its file would run on this Node', () => {
-  const outcomes = runWith({ 'oldest-node': [{ file: 'a.test.ts', title: 'fails' }] });
-  expect(describeFailures(outcomes)).toEqual([
-    'oldest-node failed.\n  a.test.ts › fails\n  Rerun: npm test -- oldest-node',
-  ]);
 });
 
 test('lists every failed test with a command that reruns it', () => {

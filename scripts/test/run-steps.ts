@@ -22,9 +22,9 @@ export function runSteps(steps: readonly Step[], run: (step: Step) => Result): O
 export function describeFailures(outcomes: readonly Outcome[]): string[] {
   return outcomes
     .filter(({ status }) => status !== 'passed')
-    .map(({ step: { name, needs, optional, node }, status, failures }) => {
+    .map(({ step: { name, needs, optional }, status, failures }) => {
       // A step that installs programs of its own cannot be rerun by naming its files.
-      const targets = failures.length > 0 && !optional && !node ? new Set(failures.map(({ file }) => file)) : [name];
+      const targets = failures.length > 0 && !optional ? new Set(failures.map(({ file }) => file)) : [name];
       return [
         status === 'skipped' ? `${name} did not run, because ${needs} failed.` : `${name} failed.`,
         ...failures.map(({ file, title }) => `  ${file} › ${title}`),

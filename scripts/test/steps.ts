@@ -12,8 +12,6 @@ export interface Step {
   readonly needs?: string;
   readonly required?: readonly Program[];
   readonly optional?: readonly Program[];
-  /** The Node that runs the commands, in place of this one. The step is skipped if it is unavailable. */
-  readonly node?: Program;
   readonly env?: Readonly<Record<string, string>>;
   /** Reads the JSON report that the step's last command writes. */
   readonly count?: (json: string) => Counts;
@@ -49,18 +47,6 @@ const LINT: Step = {
   commands: [['node_modules/oxlint/bin/oxlint'], ['node_modules/oxfmt/bin/oxfmt', '--check']],
 };
 const BUILD: Step = { name: 'build', commands: [astro('build')] };
-/** The tests of the code that reads Node's internals. Vitest's default reporter can't print a failure on Node 20. */
-const OLDEST_NODE: Step = {
-  ...vitestStep(
-    'oldest-node',
-    'src/engine/testing/real-io',
-    'src/engine/testing/intercept/sockets.test.ts',
-    '--reporter=tap-flat',
-    '--reporter=json',
-  ),
-  required: [],
-  node: 'node-20.19',
-};
 const PUBLISHED = playwrightStep('published', '--project=published');
 
 /** What a plain `npm test` runs. */
@@ -81,7 +67,6 @@ export const ALL_STEPS: readonly Step[] = [
   LINT,
   vitestStep('unit', SKIP_DIFFERENTIAL),
   vitestStep('differential', 'tests/differential'),
-  OLDEST_NODE,
   BUILD,
   playwrightStep('browser', '--project=chromium'),
   {

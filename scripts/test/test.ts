@@ -11,7 +11,6 @@ import { describeFailures, runSteps, type Result } from './run-steps.ts';
 import { QUICK_STEPS, type Step } from './steps.ts';
 import { exitWith } from '../cli.mjs';
 import { ensureProgram, tryInstall } from '../setup/install.mjs';
-import { findProgram } from '../setup/programs.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'test-report-'));
 const report = join(folder, 'report.json');
@@ -48,13 +47,8 @@ function runStep(step: Step): Result {
     console.log(`── ${name}: FAILED`);
     return { status: 'failed', failures: [] };
   }
-  const node = step.node ? findProgram(step.node) : process.execPath;
-  if (!node) {
-    console.log(`── ${name}: skipped, because ${step.node} is not available. See docs/testing.md.`);
-    return { status: 'passed', failures: [] };
-  }
   const start = performance.now();
-  const run = (command: readonly string[]): boolean => runNode(node, command, step.env);
+  const run = (command: readonly string[]): boolean => runNode(command, step.env);
   const passed = hasIndependentCommands ? commands.map(run).every(Boolean) : commands.every(run);
   const json = existsSync(report) ? readFileSync(report, 'utf8') : '';
   rmSync(report, { force: true });
@@ -73,10 +67,10 @@ function readPlan(): Plan {
   }
 }
 
-function installPrograms({ required = [], optional = [], node }: Step): boolean {
+function installPrograms({ required = [], optional = [] }: Step): boolean {
   try {
     for (const program of required) console.log(`Using ${ensureProgram(program)}`);
-    for (const program of node ? [...optional, node] : optional) if (!tryInstall(program)) unavailable.push(program);
+    for (const program of optional) if (!tryInstall(program)) unavailable.push(program);
     return true;
   } catch (error) {
     console.error((error as Error).message);
@@ -84,6 +78,9 @@ function installPrograms({ required = [], optional = [], node }: Step): boolean 
   }
 }
 
-function runNode(node: string, command: readonly string[], env: Step['env']): boolean {
-  return spawnSync(node, command, { stdio: ['ignore', 'inherit', 'inherit'], env: { ...ENV, ...env } }).status === 0;
+function runNode(command: readonly string[], env: Step['env']): boolean {
+  return (
+    spawnSync(process.execPath, command, { stdio: ['ignore', 'inherit', 'inherit'], env: { ...ENV, ...env } })
+      .status === 0
+  );
 }

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 const PROJECTS = {
   oldest: 'bullmq@4 ioredis@5 jest@29 vitest@4',
   middle: 'bullmq@5 ioredis@5 jest@30 vitest@4 @nestjs/{bullmq,common,core,testing}@11 reflect-metadata rxjs',
-  newest: 'bullmq@6 ioredis@6 jest@30 vitest@5 typescript@6 @types/node@24',
+  newest: 'bullmq@6 ioredis@6 jest@30 vitest@5 typescript@7 @types/node@26',
 };
 const README_JEST = 'REDIS_URL=redis://redis.invalid npx jest --runInBand --config readme/jest.config.js';
 const COMMANDS = [

@@ -2,7 +2,7 @@
 import channels from 'node:diagnostics_channel';
 import { isProxy } from 'node:util/types';
 
-/** Reading these warns on some versions of Node, so their getters are compared instead. */
+/** Node can warn when these are read, so their getters are compared instead. */
 const UNREADABLE = new Set(['localStorage', 'sessionStorage']);
 
 /** What to call each kind of resource that `process.getActiveResourcesInfo()` lists. */

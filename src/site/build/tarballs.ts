@@ -14,7 +14,7 @@ const STARTER = 'examples/starter';
 const MODIFIED = new Date('1985-10-26T08:15:00Z');
 
 /** People commit the tarball, so raise this whenever the package changes. */
-const TESTING_VERSION = '0.3.3';
+const TESTING_VERSION = '0.4.0';
 
 const read = (...path: string[]): string => readFileSync(join(...path), 'utf8');
 
@@ -33,7 +33,7 @@ async function bundle(format: Format): Promise<{ code: string; packages: Set<str
     bundle: true,
     format,
     platform: 'node',
-    target: 'node20.19',
+    target: 'node26',
     preserveSymlinks: true,
     metafile: true,
     write: false,

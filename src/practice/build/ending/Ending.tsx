@@ -88,7 +88,7 @@ export function Ending({ file, ref }: EndingProps): ReactNode {
         <h2>Run it on real Redis</h2>
         <p>
           The download is your file with a small producer and worker at its end. If it is TypeScript, its name ends in{' '}
-          <code>.mts</code> and it needs Node 22.18 or later. With Redis running, start it like this:
+          <code>.mts</code>, and Node 26 runs it directly. With Redis running, start it like this:
         </p>
         <pre translate="no">{'npm install ioredis\nnode queue.mjs'}</pre>
         <p>
