@@ -78,13 +78,21 @@ export function watchResource(id: number, type: string, resource: object): void 
     });
   } else if (type.endsWith('REQUEST') && 'run' in resource) {
     spy(resource, 'run', (_self, _args, proceed) => {
-      // Synchronous work returns its result in an array. Web Crypto returns a promise in newer versions.
+      // Synchronous work returns its result in an array. Web Crypto returns a promise.
       const result = proceed() as unknown[] | Promise<unknown> | undefined;
       if (Array.isArray(result)) return result;
       beginWait(id, { what: 'crypto', isOver: () => false });
       const end = (): void => endWait(id);
       result?.then(end, end);
       return result;
+    });
+  } else if (type === 'FSREQCALLBACK' && 'run' in resource) {
+    // `readFile` and `writeFile` run as jobs in the thread pool, which are not listed among the active requests.
+    spy(resource, 'run', (_self, _args, proceed) => {
+      // A job that is refused returns the error and never calls back.
+      const error = proceed();
+      if (error === undefined) beginWait(id, { what: 'a file operation', isOver: () => false });
+      return error;
     });
   } else if (type === 'QUERYWRAP') {
     beginWait(id, { what: 'a DNS query', isOver: () => false });

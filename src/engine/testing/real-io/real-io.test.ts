@@ -7,6 +7,7 @@ import fs from 'node:fs';
 import http from 'node:http';
 import http2 from 'node:http2';
 import net from 'node:net';
+import { devNull } from 'node:os';
 import { createInterface } from 'node:readline';
 import { PassThrough } from 'node:stream';
 import { text } from 'node:stream/consumers';
@@ -168,6 +169,10 @@ const CALLS = {
     return createClient(input, net.connect({ port, host: HOST, onread }));
   },
   'fs promises': () => () => fs.promises.readFile(FILE),
+  'fs callbacks': () => () => promisify(fs.readFile)(FILE),
+  'a file that is missing': () => () => fs.promises.readFile(`${FILE}.missing`).catch(() => {}),
+  'writing a file': () => () => fs.promises.writeFile(devNull, 'report'),
+  'writing a file with a callback': () => () => promisify(fs.writeFile)(devNull, 'report'),
   'fs and zlib streams': () => () => text(fs.createReadStream(FILE).pipe(zlib.createGzip()).pipe(zlib.createGunzip())),
   zlib: () => () => promisify(zlib.gzip)(crypto.randomBytes(200_000)),
   crypto: () => () => promisify(crypto.pbkdf2)('secret', 'salt', 20_000, 32, 'sha256'),
