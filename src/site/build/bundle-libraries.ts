@@ -31,6 +31,8 @@ export function bundleLibraries(): LibraryBundle {
     minify: true,
     // Class names appear in errors and console output.
     keepNames: true,
+    // ioredis's logger looks for this. The lab's worker has none, and Node warns when it is read.
+    define: { localStorage: 'undefined' },
     alias: { stream: 'readable-stream', 'node:stream': 'readable-stream' },
     external: ['node:*', ...builtinModules.filter((name) => name !== 'string_decoder'), ...OTHER_BACKENDS],
     metafile: true,
