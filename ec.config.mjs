@@ -7,6 +7,9 @@ import { wrapLines } from './src/course/lesson/code/wrap-lines.ts';
 import { HANGING_INDENT } from './src/course/lesson/code/unbreakable.ts';
 import redis from './src/site/build/redis-grammar.json' with { type: 'json' };
 
+/** Shiki's Elixir grammar refers to this one, and Expressive Code warns that it is missing. No lesson shows HEEx. */
+const heex = { name: 'elixir-heex', scopeName: 'source.elixir.heex', patterns: [], repository: {} };
+
 /** One theme for light and dark: its colours are tokens, which differ by themselves. */
 const theme = {
   name: 'ink',
@@ -44,7 +47,7 @@ export default defineEcConfig({
     scrollbarThumbColor: 'var(--line)',
     scrollbarThumbHoverColor: 'var(--line)',
   },
-  shiki: { langs: [redis] },
+  shiki: { langs: [redis, heex] },
   plugins: [
     wrapLines,
     {

@@ -6,6 +6,8 @@ export default defineConfig({
   plugins: ['typescript', 'unicorn', 'import', 'react', 'jsx-a11y', 'oxc'],
   rules: {
     'react/react-in-jsx-scope': 'off',
+    // It repeats `react/exhaustive-deps`.
+    'react/exhaustive-effect-dependencies': 'off',
     'jsx-a11y/prefer-tag-over-role': 'off',
     'import/no-unassigned-import': ['error', { allow: ['**/*.css'] }],
     'import/no-cycle': 'error',

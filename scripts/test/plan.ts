@@ -32,11 +32,11 @@ export function planRun(args: readonly string[]): Plan {
     throw new Error('--record needs both the unit and differential steps.');
 
   const files = targets.filter((target) => target !== 'all' && !NAMES.includes(target)).flatMap(findTests);
-  const ownSteps = files.flatMap((file) => HAS_OWN_STEP.exec(file)?.[1] ?? []);
+  const ownSteps = new Set(files.flatMap((file) => HAS_OWN_STEP.exec(file)?.[1] ?? []));
   const specs = files.filter((file) => file.endsWith('.spec.ts') && !HAS_OWN_STEP.test(file));
   const units = files.filter((file) => !file.endsWith('.spec.ts'));
   const steps = [
-    ...ALL_STEPS.filter(({ name }) => names.includes(name) || ownSteps.includes(name)),
+    ...ALL_STEPS.filter(({ name }) => names.includes(name) || ownSteps.has(name)),
     ...(units.length > 0 ? [vitestStep('unit', ...units)] : []),
     ...(specs.length > 0 ? [playwrightStep('browser', ...specs)] : []),
   ];

@@ -15,18 +15,16 @@ export function repairLink(link: string, figureIds: readonly string[]): string {
 }
 
 function restoreSeparators(link: string): string {
-  return (
-    link
-      // An encoded `?` or `#` ends up in the path, and an encoded `=` in the first parameter's name.
-      .replace(
-        /^([^?#%]*)((?:%(?:25)*(?:3f|23)|\?[\w-]+%(?:25)*3d).*)$/is,
-        (_, path: string, rest: string) => path + percentDecode(rest),
-      )
-      // A parameter appended with `&` to a URL that had no query.
-      .replace(/^([^?#&]*\/)&/, '$1?')
-      // A parameter inserted before the state with the wrong separator.
-      .replace(/^([^?#]*\?[^#]*?)(?:\?|&amp;)(?=[\w-]+=\d\.)/, '$1&')
-  );
+  return link
+    // An encoded `?` or `#` ends up in the path, and an encoded `=` in the first parameter's name.
+    .replace(
+      /^([^?#%]*)((?:%(?:25)*(?:3f|23)|\?[\w-]+%(?:25)*3d).*)$/is,
+      (_, path: string, rest: string) => path + percentDecode(rest),
+    )
+    // A parameter appended with `&` to a URL that had no query.
+    .replace(/^([^?#&]*\/)&/, '$1?')
+    // A parameter inserted before the state with the wrong separator.
+    .replace(/^([^?#]*\?[^#]*?)(?:\?|&amp;)(?=[\w-]+=\d\.)/, '$1&');
 }
 
 /** Turns `?clo` or `?clock=` into `?clock=3.`, which the figure reports as cut short. */

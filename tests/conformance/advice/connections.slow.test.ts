@@ -112,7 +112,7 @@ describe.concurrent('socketTimeout after one dropped connection', () => {
     await vi.waitFor(() => expect(timeouts.length).toBeGreaterThan(0), { timeout: 40_000 });
   });
 
-  test('does not fire on ioredis 6.0.0', async ({ onTestFinished }) => {
+  test('does not fire on ioredis 6', async ({ onTestFinished }) => {
     const timeouts = await dropConnection((options) => new Redis6(options).on('error', () => {}), onTestFinished);
     await sleep(2 * socketTimeout);
     expect(timeouts).toEqual([]);

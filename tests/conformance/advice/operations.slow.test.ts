@@ -187,12 +187,12 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
         'deletes waiting jobs, but it keeps delayed ones unless you pass `true`',
       );
       const runs = await Promise.all(Object.keys(OVERDUE).map(nextRunOf));
+      // Older versions mean to keep the schedulers' runs, but keep as many ids from the front of the queue instead.
+      const mistakes = { ...each(runs, 'wait → stored'), ...each(['wait-0', 'wait-1'], 'edited') };
       expect(await app.changesFrom(() => queue.drain())).toEqual({
         ...everyJob('wait', 'wait → gone'),
         ...everyJob('prioritized', 'prioritized → gone'),
-        // It means to keep the schedulers' runs, but keeps the same number of ids from the front of the queue instead.
-        ...each(runs, 'wait → stored'),
-        ...each(['wait-0', 'wait-1'], 'edited'),
+        ...(version !== 'newest' && mistakes),
       });
       expect(await app.changesFrom(() => queue.drain(true))).toMatchObject(everyJob('delayed', 'delayed → gone'));
     });
@@ -260,6 +260,12 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
       expect(await app.changesFrom(() => queue.promoteJobs())).toMatchObject({ [`mail:${run}`]: 'delayed → wait' });
     });
 
+    test('promoteJobs() keeps priorities only in the newest version', async () => {
+      expect(await app.changesFrom(() => queue.promoteJobs())).toMatchObject(
+        everyJob('delayed', (n) => (version === 'newest' && n % 3 > 0 ? 'delayed → prioritized' : 'delayed → wait')),
+      );
+    });
+
     test('job.retry() changes one job, and loses its priority on BullMQ 5', async () => {
       const job = await queue.getJob('failed-1');
       expect(await app.changesFrom(() => job.retry('failed', { resetAttemptsMade: true }))).toEqual({
@@ -268,9 +274,9 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
       expect((await queue.getJob('failed-1')).attemptsMade).toBe(0);
     });
 
-    test('retryJobs() retries every stored failure and ignores priorities', async () => {
+    test('retryJobs() retries every stored failure, and only the newest version keeps priorities', async () => {
       expect(await app.changesFrom(() => queue.retryJobs())).toMatchObject({
-        ...everyJob('failed', 'failed → wait'),
+        ...everyJob('failed', (n) => (version === 'newest' && n % 2 > 0 ? 'failed → prioritized' : 'failed → wait')),
         ...each(FAILED_IN_FLOWS, 'failed → wait'),
       });
     });

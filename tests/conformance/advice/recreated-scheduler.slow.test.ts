@@ -32,7 +32,7 @@ function createClock({ queue, worker }) {
 beforeEach(() => void vi.setSystemTime(timeAt(0.5)));
 afterEach(() => vi.useRealTimers());
 
-describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
+describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
   const test = deploymentTest.extend({
     shop: async ({ app }, provide) => provide(await RecordedQueue.start(app, bullmq)),
     runUntil: async ({ shop }, provide) => provide(createClock(shop)),
@@ -59,7 +59,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     });
 
     test.for([false, true])(
-      'stops if drain(%s) finds its run behind other jobs, until it is recreated',
+      'stops if drain(%s) finds its run behind other jobs, until it is recreated, except in the newest version',
       async (includesDelayed, { shop, runUntil }) => {
         await add(shop);
         await runUntil(2.5);
@@ -69,6 +69,11 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
         shop.onStart = ({ name }) => started.push(name) && steps[name]?.();
         await shop.queue.addBulk(['first', 'second', 'third'].map((name) => ({ name, data: {} })));
         await shop.untilIdle();
+        if (version === 'newest') {
+          expect(started).toEqual(['first', 'second', TEMPLATE.name]);
+          expect(await runUntil(10)).toEqual(ON_TIME);
+          return;
+        }
         expect(started).toEqual(['first', 'second', undefined]);
         expect(await runUntil(5.5)).toEqual([1, 2]);
 

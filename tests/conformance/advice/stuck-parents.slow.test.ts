@@ -116,9 +116,9 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     const runs: string[] = [];
     const worker = app.startWorker(async (job) => void runs.push(job.name));
     await once(worker, 'failed');
-    await Promise.all([once(worker, 'completed'), (await getJob('label')).retry()]);
+    await Promise.all([once(worker, 'completed'), getJob('label').then((job) => job.retry())]);
     expect(await app.queue.getJobState('pack')).toBe('failed');
-    await Promise.all([once(worker, 'completed'), (await getJob('pack')).retry()]);
+    await Promise.all([once(worker, 'completed'), getJob('pack').then((job) => job.retry())]);
     expect(runs).toEqual(['label', 'pack']);
   });
 

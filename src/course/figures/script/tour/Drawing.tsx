@@ -182,18 +182,14 @@ const progress = (stop: Stop | undefined): number =>
 
 /** The stops whose arrows are drawn: the current one, and earlier ones that moved a job. A key has at most one. */
 function withArrows(passed: readonly Stop[]): readonly Stop[] {
-  return (
-    passed
-      .filter((stop, index) => stop === passed.at(-1) || progress(stop) > progress(passed[index - 1]))
-      // The padlock shows a lock, and a cross shows a check of one key that found nothing.
-      .filter(
-        ({ lockMs, foundNothingIn, touched }) => lockMs === undefined && !(foundNothingIn && touched.length === 1),
-      )
-      .filter(
-        ({ touched }, index, all) =>
-          !all.slice(index + 1).some((later) => later.touched.some((key) => touched.includes(key))),
-      )
-  );
+  return passed
+    .filter((stop, index) => stop === passed.at(-1) || progress(stop) > progress(passed[index - 1]))
+    // The padlock shows a lock, and a cross shows a check of one key that found nothing.
+    .filter(({ lockMs, foundNothingIn, touched }) => lockMs === undefined && !(foundNothingIn && touched.length === 1))
+    .filter(
+      ({ touched }, index, all) =>
+        !all.slice(index + 1).some((later) => later.touched.some((key) => touched.includes(key))),
+    );
 }
 
 function jobsIn({ lane, key, slots, feet }: FilledTray): PlacedJob[] {
