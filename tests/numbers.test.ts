@@ -1,5 +1,5 @@
 /** The calculator, the inspector and “Check your own” read a number whole, or else say that they couldn't. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { OPENING, readField } from '#course/lesson/sizing/fields.ts';
 import { Inspection } from '#engine/diagnosis/index.ts';
@@ -84,7 +84,7 @@ const counts = fc.oneof(
 const inspect = (layout: string, text: string) =>
   new Inspection({ text: layout.replace('#', () => text), pastedAt: 0 }).result();
 
-test('all three tools read a whole number in each ordinary style', () => {
+test('all three tools read a whole number in each ordinary style', async () => {
   const property = fc.property(counts, (count) => {
     const texts = STYLES.map((style) => style(count));
     for (const text of texts) {
@@ -103,10 +103,10 @@ test('all three tools read a whole number in each ordinary style', () => {
       for (const text of texts) expect(inspect(layout, text), layout.replace('#', text)).toEqual(plain);
     }
   });
-  fc.assert(property, { numRuns: 7, examples: [[12_400], [2000], [124_000]], endOnFailure: true });
+  await fc.assert(property, { numRuns: 7, examples: [[12_400], [2000], [124_000]], endOnFailure: true });
 });
 
-test('no tool reads a part of a number, and the inspector quotes what it could not read', () => {
+test('no tool reads a part of a number, and the inspector quotes what it could not read', async () => {
   const property = fc.property(counts, (count) => {
     for (const text of UNREADABLE.map((style) => style(count))) {
       expect(readField('backlog', { ...OPENING, backlog: text }), text).toHaveProperty('problem');
@@ -118,7 +118,7 @@ test('no tool reads a part of a number, and the inspector quotes what it could n
       }
     }
   });
-  fc.assert(property, { numRuns: 3, endOnFailure: true });
+  await fc.assert(property, { numRuns: 3, endOnFailure: true });
 });
 
 test.each([

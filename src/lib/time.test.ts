@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   DAY,
@@ -35,11 +35,11 @@ test.each([
   expect(parseDuration(text)).toBe(ms);
 });
 
-test('an exact duration can be read back', () => {
+test('an exact duration can be read back', async () => {
   const property = fc.property(fc.integer({ min: -31 * DAY, max: 31 * DAY }), (ms) => {
     expect(parseDuration(formatDuration(ms))).toBe(ms);
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
 test.each([

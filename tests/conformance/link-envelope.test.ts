@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { fromFragment, toFragment } from '#engine/diagnosis/share/link.ts';
 import { decodeSession } from '#workbench/prompt/link.ts';
@@ -44,7 +44,7 @@ describe.each([
 ])('$kind links', ({ create, previous, refusal }) => {
   test('survive punctuation, encoding and tracking in the current and previous versions', async () => {
     await fc.assert(
-      fc.asyncProperty(wordLists, async (words) => {
+      fc.property(wordLists, async (words) => {
         const { link, decode, contents } = await create(words);
         const legacy = previous + link.slice(1, -'._end'.length);
         for (const text of [...variants(link, [...SUFFIXES, ...AMBIGUOUS_SUFFIXES]), ...variants(legacy, SUFFIXES)])
@@ -56,7 +56,7 @@ describe.each([
 
   test('are refused when cut at any point, whatever is appended', async () => {
     await fc.assert(
-      fc.asyncProperty(wordLists, fc.constantFrom(...SUFFIXES, ...AMBIGUOUS_SUFFIXES), async (words, suffix) => {
+      fc.property(wordLists, fc.constantFrom(...SUFFIXES, ...AMBIGUOUS_SUFFIXES), async (words, suffix) => {
         const { link, decode } = await create(words);
         for (let length = 1; length < link.length; length++) {
           const cut = link.slice(0, length);

@@ -1,5 +1,5 @@
 /** Checks that the playground and the inspector agree about pastes from queues that don’t use BullMQ. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseInput } from '#engine/diagnosis/parse/input.ts';
 import { isRounded } from '#engine/diagnosis/pitfalls/rounding.ts';
@@ -29,8 +29,8 @@ const findingsOn = (text: string): string[] =>
 const listing = (key: string, score: number): string => exchange(`ZRANGE ${key} 0 -1 WITHSCORES`, ['a', String(score)]);
 
 describe('scores', () => {
-  test('shows a timestamp from 2015 to 2040 as that time, in any unit', () => {
-    fc.assert(
+  test('shows a timestamp from 2015 to 2040 as that time, in any unit', async () => {
+    await fc.assert(
       fc.property(keys, units, times, (key, unit, time) => {
         const score = time * PER_SECOND[unit];
         expect(describeKey(key, { type: 'zset', members: [{ member: 'a', score }] }).cards[0]!.time).toBe(time * 1000);
@@ -40,8 +40,8 @@ describe('scores', () => {
     );
   });
 
-  test('shows another queue’s packed priority and time as a number', () => {
-    fc.assert(
+  test('shows another queue’s packed priority and time as a number', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 99 }), times, (priority, time) => {
         expect(diagnoseText(listing('tasks:pending', priority * 1e13 + time * 1000)).keys[0]!.key.meaning).toBe(
           'number',
@@ -73,8 +73,8 @@ describe('pitfalls', () => {
     expect([...remarksOn(text), diagnoseText(text).headline]).toEqual([title, title]);
   });
 
-  test('calls an integer rounded only if a double can’t hold it', () => {
-    fc.assert(fc.property(fc.bigInt(0n, 2n ** 55n), (n) => isRounded(String(n)) === (BigInt(Number(n)) !== n)));
+  test('calls an integer rounded only if a double can’t hold it', async () => {
+    await fc.assert(fc.property(fc.bigInt(0n, 2n ** 55n), (n) => isRounded(String(n)) === (BigInt(Number(n)) !== n)));
   });
 
   test.each([
@@ -94,14 +94,14 @@ describe('pitfalls', () => {
     ]);
   });
 
-  test('reports a bound only if its unit differs from the scores’', () => {
+  test('reports a bound only if its unit differs from the scores’', async () => {
     const ranges = fc.constantFrom(
       'ZRANGEBYSCORE z -inf %',
       'ZRANGE z (% 0 BYSCORE REV',
       'zcount z % +inf',
       'ZREMRANGEBYSCORE z 0 %',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(units, units, times, ranges, (stored, asked, time, range) => {
         const text = `ZADD z ${time * PER_SECOND[stored]} a\n${range.replace('%', String(time * PER_SECOND[asked]))}`;
         expect(play(text)[1]!.pitfall?.fix).toBe(stored === asked ? undefined : `Give the bound in ${stored} too.`);

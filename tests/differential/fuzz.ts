@@ -1,5 +1,5 @@
 // oxlint-disable no-await-in-loop -- one sequence after the other, on one server
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { commands } from '#engine/redis/commands/index.ts';
 import { formatCommand, formatReply } from '#engine/redis/protocol/cli.ts';
 import type { Redis } from '#engine/redis/index.ts';
@@ -31,7 +31,7 @@ export async function fuzz(options: FuzzOptions): Promise<Mismatch | undefined> 
   const sequence = sequenceOf(Object.keys(commands), SEQUENCE_LENGTH);
   let compared = 0;
   for (let seed = options.seed; compared < options.commands; seed += 1) {
-    const [words = []] = fc.sample(sequence, { seed, numRuns: 1 });
+    const [words = []] = await fc.sample(sequence, { seed, numRuns: 1 });
     const { count, mismatch } = await runOnBoth(options.real, words, options.createRedis);
     if (mismatch) return shrinkMismatch(mismatch, options);
     compared += count;

@@ -1,4 +1,4 @@
-import type fc from 'fast-check';
+import type * as fc from 'fast-check';
 import type { Redis } from '#engine/redis/index.ts';
 import type { RealRedis } from '../helpers/real-redis.ts';
 import type { Comparison } from './compare.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { blocking } from './blocking.ts';
 import type { Generators } from './generator.ts';
 import { anyCase, many, oneOf, row, weighted, type Words } from './grammar.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** A command, or a part of one, as byte strings. */
 export type Words = readonly string[];

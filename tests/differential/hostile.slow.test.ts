@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Budget, BudgetSpent, Redis } from '#engine/redis/index.ts';
 import { generators } from './generators.ts';
@@ -46,8 +46,8 @@ function enlarge(redis: Redis): void {
 
 const redis = new Redis();
 
-test.each(Object.keys(generators))('%s does no more than its budget allows', (name) => {
-  const samples = fc.sample(generators[name]!.args, { numRuns: 10 });
+test.each(Object.keys(generators))('%s does no more than its budget allows', async (name) => {
+  const samples = await fc.sample(generators[name]!.args, { numRuns: 10 });
   for (const [i, sample] of samples.entries()) {
     enlarge(redis);
     const words = sample.map((word, at) => (/^-?\d+$/.test(word) && (i + at) % 2 ? HUGE[i % HUGE.length]! : word));

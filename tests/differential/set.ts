@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Redis, Reply } from '#engine/redis/index.ts';
 import { MemberSet } from '#engine/redis/structures/member-set.ts';
 import { exact, pickedFrom, unordered, type Comparison } from './compare.ts';

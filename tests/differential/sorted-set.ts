@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Redis, Reply } from '#engine/redis/index.ts';
 import { formatScore } from '#engine/redis/numbers/score.ts';
 import { SortedSet } from '#engine/redis/structures/sorted-set.ts';

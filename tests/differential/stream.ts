@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Stream } from '#engine/redis/structures/stream.ts';
 import { exact, type Comparison } from './compare.ts';
 import type { Generator, Generators } from './generator.ts';

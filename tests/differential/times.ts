@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { oneOf, weighted, type Words } from './grammar.ts';
 import { oddNumber } from './words.ts';
 

@@ -1,5 +1,5 @@
 // oxlint-disable no-await-in-loop -- one sequence after the other, on one server
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { CommandTable } from '#engine/redis/commands/command.ts';
 import { commands } from '#engine/redis/commands/index.ts';
@@ -66,12 +66,12 @@ async function expectSameMarks(sequence: readonly Words[]): Promise<void> {
 }
 
 test('every command marks the keys that the real server marks, and no others', { timeout: 120_000 }, async () => {
-  const plain = fc.sample(sequenceOf(Object.keys(commands), 400), { numRuns: 100 });
-  const sequences = plain.map((sequence, i) => {
-    const keys = fc.sample(anyKey, { seed: SEED + i, numRuns: sequence.length });
+  const plain = await fc.sample(sequenceOf(Object.keys(commands), 400), { numRuns: 100 });
+  const sequences = plain.map(async (sequence, i) => {
+    const keys = await fc.sample(anyKey, { seed: SEED + i, numRuns: sequence.length });
     return sequence.flatMap((command, at) => watching(command[1 + (at % 2)] ?? keys[at] ?? '', command));
   });
-  for (const sequence of sequences) await expectSameMarks(sequence);
+  for (const sequence of await Promise.all(sequences)) await expectSameMarks(sequence);
 });
 
 const SETUP = [

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { anyCase, oneOf, weighted, type Words } from './grammar.ts';
 
 function split(text: string): string[] {

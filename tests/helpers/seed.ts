@@ -1,5 +1,5 @@
 /** Vitest loads this before every test file, so that a property test fails or passes in the same way on every run. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** Set `SEED` to try other cases. */
 export const SEED = Number(process.env.SEED || 1);

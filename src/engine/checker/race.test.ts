@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Redis, WatchedKeys } from '#engine/redis/index.ts';
 import { race } from './race.ts';
@@ -95,7 +95,7 @@ async function searchOrders(programs) {
 test('a complete search reaches the same outcomes as trying every order', { timeout: 120_000 }, async () => {
   const completed = [];
   await fc.assert(
-    fc.asyncProperty(program, program, async (...programs) => {
+    fc.property(fc.tuple(program, program), async (programs) => {
       const [searched, all] = [await searchOrders(programs), tryEveryOrder(programs)];
       completed.push(searched.isComplete);
       expect([...all.outcomes]).toEqual(expect.arrayContaining([...searched.outcomes]));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createRequire } from 'node:module';
 import { afterEach, expect, test, vi } from 'vitest';
 import { backoffDelay, normalizeBackoff, type Backoff } from './backoff.ts';
@@ -16,8 +16,8 @@ afterEach(() => vi.restoreAllMocks());
 const delay = fc.oneof(fc.nat(100_000), fc.double({ min: 0, max: 1000, noNaN: true }));
 const unit = fc.double({ min: 0, max: 1, noNaN: true });
 
-test('backoffDelay is Backoffs.calculate, chance included', () => {
-  fc.assert(
+test('backoffDelay is Backoffs.calculate, chance included', async () => {
+  await fc.assert(
     fc.property(
       fc.constantFrom('fixed', 'exponential'),
       delay,

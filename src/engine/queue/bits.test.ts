@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hex, lostBits, unpackBits } from './bits.ts';
 
@@ -7,8 +7,8 @@ const FIELDS = [
   { name: 'arrival', bits: 32 },
 ];
 
-test('packed fields come back out', () => {
-  fc.assert(
+test('packed fields come back out', async () => {
+  await fc.assert(
     fc.property(fc.bigInt(0n, 2n ** 21n - 1n), fc.bigInt(0n, 2n ** 32n - 1n), (tier, arrival) => {
       const score = tier * 2n ** 32n + arrival;
       const fields = unpackBits(score, FIELDS);

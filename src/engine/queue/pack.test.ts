@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createRequire } from 'node:module';
 import { expect, test } from 'vitest';
 import { pack, type Packable } from './pack.ts';
@@ -29,8 +29,8 @@ const value = fc.letrec<{ value: Packable }>((tie) => ({
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 
-test('pack writes byte for byte what msgpackr writes', () => {
-  fc.assert(
+test('pack writes byte for byte what msgpackr writes', async () => {
+  await fc.assert(
     fc.property(value, (packable) => hex(pack(packable)) === hex(packer.pack(packable))),
     { numRuns: 500 },
   );

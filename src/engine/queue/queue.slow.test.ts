@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { toText } from '#engine/redis/index.ts';
 import type { JobOptions } from './job-options.ts';
@@ -147,7 +147,7 @@ function isChoice(arg: unknown): arg is Choice {
 test('random sequences leave the keyspace that the real client leaves on the real server', async () => {
   const succeeded = new Map<string, number>();
   await fc.assert(
-    fc.asyncProperty(fc.noBias(fc.array(event, { minLength: 50, maxLength: 50 })), async (events) => {
+    fc.property(fc.noBias(fc.array(event, { minLength: 50, maxLength: 50 })), async (events) => {
       await both.reset();
       for (const happened of events) {
         if ('wait' in happened) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MAX_UNITS } from './frames.ts';
 import { decodeLog, encodeLog, oneOf, Replay, type Action, type Frame, type Scenario, whole } from './index.ts';
@@ -61,8 +61,8 @@ const shownIn = (frame: Frame<State>): unknown => ({ ...frame, keys: frame.keys.
 const shownBy = (replay: Replay<State, Actions>): unknown => shownIn(replay.view().frame);
 
 describe('the time machine', () => {
-  test('any sequence of actions, undone completely, is the start; redone, it is the end again', () => {
-    fc.assert(
+  test('any sequence of actions, undone completely, is the start; redone, it is the end again', async () => {
+    await fc.assert(
       fc.property(fc.array(anyAction, { maxLength: 12 }), (actions) => {
         const replay = new Replay(stack);
         const start = shownBy(replay);
@@ -91,9 +91,9 @@ describe('the time machine', () => {
     expect(shownBy(elsewhere)).toEqual(shownBy(replay));
   });
 
-  test('wherever a reader jumps, the frame is that of the log replayed from the start', () => {
+  test('wherever a reader jumps, the frame is that of the log replayed from the start', async () => {
     const anyMove = fc.oneof(anyAction, fc.nat(12));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(anyMove, { maxLength: 25 }), (moves) => {
         const replay = new Replay(stack);
         for (const move of moves) {
@@ -214,7 +214,7 @@ describe('the budget', () => {
     const cost = fc.nat(400).map((thousandths) => ({ name: 'cost', args: [thousandths] }));
     const push = fc.nat(9).map((value) => ({ name: 'push', args: [value] }));
     return fc.assert(
-      fc.asyncProperty(fc.array(fc.oneof(cost, push, fc.nat(20)), { maxLength: 20 }), async (moves) => {
+      fc.property(fc.array(fc.oneof(cost, push, fc.nat(20)), { maxLength: 20 }), async (moves) => {
         const replay = new Replay(costly);
         for (const move of moves) await (typeof move === 'number' ? replay.goTo(move) : replay.do([move]));
         const opened = new Replay(costly);
@@ -232,8 +232,8 @@ describe('the budget', () => {
 });
 
 describe('the link codec', () => {
-  test('a link opened gives the same frame', () => {
-    fc.assert(
+  test('a link opened gives the same frame', async () => {
+    await fc.assert(
       fc.property(fc.array(anyAction, { maxLength: 20 }), (actions) => {
         const replay = new Replay(stack);
         for (const action of actions) perform(replay, action);
@@ -254,8 +254,8 @@ describe('the link codec', () => {
     expect(new URLSearchParams({ stack: link }).toString()).toBe('stack=3.push-7.pop._end');
   });
 
-  test('any text survives as an argument', () => {
-    fc.assert(
+  test('any text survives as an argument', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         const scenario = { ...stack, actions: { say: { params: [oneOf([text])], run: stack.actions.pop.run } } };
         const log = [{ name: 'say', args: [text] }];
@@ -264,11 +264,11 @@ describe('the link codec', () => {
     );
   });
 
-  test('10,000 strings that nobody meant as a link never throw, and say why they cannot be read', () => {
+  test('10,000 strings that nobody meant as a link never throw, and say why they cannot be read', async () => {
     const almost = fc
       .array(fc.constantFrom('1', '.', '-', 'push', 'pop', 'side', 'L', '7', '-1', '_zz', 'constructor'))
       .map((parts) => parts.join(''));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.string({ unit: 'binary' }), almost), (text) => {
         const replay = new Replay(stack);
         const start = shownBy(replay);

@@ -1,5 +1,5 @@
 /** A URL in the connection field or in a paste, compared with how ioredis reads it. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseURL } from 'ioredis/built/utils/index.js';
 import { expect, test } from 'vitest';
 import { Inspection } from '#engine/diagnosis/inspection.ts';
@@ -156,9 +156,9 @@ function optionsOfIoredis(url) {
     .join(' ');
 }
 
-test('reaches the same server, database and user as ioredis, without a warning', () => {
+test('reaches the same server, database and user as ioredis, without a warning', async () => {
   const marks = [..."@:=$';", '%40', '%2F'];
-  fc.assert(
+  await fc.assert(
     fc.property(
       urlsWith(
         passwordOf(...marks, ' '),
@@ -172,7 +172,7 @@ test('reaches the same server, database and user as ioredis, without a warning',
   );
 });
 
-test('keeps a command’s server, database and user, whatever follows its URL', () => {
+test('keeps a command’s server, database and user, whatever follows its URL', async () => {
   const word = fc.constantFrom(
     'JSON.GET',
     '"HGETALL"',
@@ -204,7 +204,7 @@ test('keeps a command’s server, database and user, whatever follows its URL', 
     fc.tuple(urlsWith(passwordOf(...'@:=')), fc.constant('')),
     fc.tuple(urlsWith(passwordOf(...'@:= |<>;'), passwordOf('@')), fc.constantFrom('"', "'")),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(optional('docker exec redis '), quotedUrl, ending, (container, [url, quote], rest) => {
       const line = `${container}redis-cli -u ${quote}${url}${quote}${rest}`;
       const expected = `${container && `${container}redis-cli`} ${optionsOfIoredis(url)}`.trim();
@@ -214,8 +214,8 @@ test('keeps a command’s server, database and user, whatever follows its URL', 
   );
 });
 
-test('never shows part of a typed password, whatever it contains', () => {
-  fc.assert(
+test('never shows part of a typed password, whatever it contains', async () => {
+  await fc.assert(
     fc.property(urlsWith(anyPassword), optional('"', "'"), (url, quote) => {
       expect(JSON.stringify(read(quote + url + quote))).not.toMatch(SECRET);
     }),
@@ -226,7 +226,7 @@ test('never shows part of a typed password, whatever it contains', () => {
 test('never shows or shares part of a pasted password', async () => {
   const starts = fc.constantFrom('$ redis-cli -u URL LLEN bull:mail:wait', 'REDIS_URL=URL_\n> LLEN bull:mail:wait');
   await fc.assert(
-    fc.asyncProperty(urlsWith(anyPassword), optional('"', "'"), starts, async (url, quote, start) => {
+    fc.property(urlsWith(anyPassword), optional('"', "'"), starts, async (url, quote, start) => {
       const text = `${start.replace(/(?<!_)URL_?/, () => quote + url + quote)}\n(integer) 3`;
       expect(await shareEverything(text, false)).not.toMatch(SECRET);
       // An unquoted space ends a command's URL, so the reader's own command may repeat the password's first word.

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { linkOf } from '#workbench/prompt/link.ts';
 import { CliSession } from '#workbench/prompt/session.ts';
@@ -17,7 +17,7 @@ function playground(): { session: CliSession; replaced: ReplacedSessions } {
 test('no sequence of presses loses a typed command', async () => {
   const anyPress = fc.constantFrom('type', 'clear', 'example', 'restore', 'link');
   await fc.assert(
-    fc.asyncProperty(fc.array(anyPress, { maxLength: 12 }), async (presses) => {
+    fc.property(fc.array(anyPress, { maxLength: 12 }), async (presses) => {
       const { session, replaced } = playground();
       for (const [at, press] of presses.entries()) {
         if (press === 'type') session.run([['GET', `typed-${at}-`]]);

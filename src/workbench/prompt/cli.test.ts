@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { Redis, Status, type Reply } from '#engine/redis/index.ts';
 import { readAll } from '#engine/redis/testing/read-all.ts';
@@ -84,7 +84,7 @@ test('whatever a Redis holds, its script makes the same of a real server', async
     { maxLength: 40 },
   );
   await fc.assert(
-    fc.asyncProperty(commands, async (log) => {
+    fc.property(commands, async (log) => {
       await real.call('FLUSHALL');
       const redis = new Redis({ now: () => NOW });
       for (const words of log) redis.call(...words);

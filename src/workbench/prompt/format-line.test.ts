@@ -1,5 +1,5 @@
 /** The playground must accept what it writes itself: its history and its exported scripts. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isRedisCommand, quote, Redis, toBytes } from '#engine/redis/index.ts';
 import { readAll } from '#engine/redis/testing/read-all.ts';
@@ -32,8 +32,8 @@ const line = fc
 
 const withUpperCaseName = (command) => command.with(0, command[0].toUpperCase());
 
-test('any command that ran can be run again from history', () => {
-  fc.assert(
+test('any command that ran can be run again from history', async () => {
+  await fc.assert(
     fc.property(line, (text) => {
       const commands = readLines(text).commands.slice(0, 1);
       fc.pre(commands.length > 0 && isRedisCommand(commands[0]));
@@ -58,7 +58,7 @@ const contentsOf = (redis) =>
     redis.call('KEYS', '*').map((key) => [key, redis.run(readAll(redis.call('TYPE', key).text, key))]),
   );
 
-test('an exported script gives the same keys when it is pasted back', () => {
+test('an exported script gives the same keys when it is pasted back', async () => {
   const write = fc.oneof(
     fc.tuple(fc.constantFrom('SET', 'RPUSH', 'SADD', 'HSET'), word, words),
     fc.tuple(
@@ -67,7 +67,7 @@ test('an exported script gives the same keys when it is pasted back', () => {
       words.map((members) => members.flatMap((member) => ['1', member])),
     ),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(write, { minLength: 1 }), (writes) => {
       const original = redisAfter(writes.map((command) => command.flat().map(toBytes)));
       const pasted = readLines(cliScript(original, 0));

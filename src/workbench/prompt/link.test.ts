@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Scripting } from '#engine/lua/index.ts';
 import { splitArgs } from '#engine/redis/index.ts';
@@ -71,9 +71,9 @@ function keysAfter(log: readonly Action[]): string {
   return simulation.script(log);
 }
 
-test('a link holds no private line, gives the same keys, and can be shared again unchanged', () => {
+test('a link holds no private line, gives the same keys, and can be shared again unchanged', async () => {
   const anyLine = fc.oneof(...[PRIVATE, ON_DATA, CONTROL].map((lines) => fc.constantFrom(...lines)));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(anyLine, { maxLength: 30, size: 'max' }), (lines) => {
       const log = logOf(lines);
       expect(linkOf(log)).not.toContain('hunter2');

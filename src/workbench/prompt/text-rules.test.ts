@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { clockAction, commandAction, encodeSession, noteAction, type Action } from '#engine/replay/index.ts';
 import { commonBeginning, complete } from './complete.ts';
@@ -17,8 +17,8 @@ describe('a session’s link', () => {
     fc.string({ unit: 'grapheme' }).map(noteAction),
   );
 
-  test('is read back as it was, whatever the bytes, and holds nothing that a browser would change', () => {
-    fc.assert(
+  test('is read back as it was, whatever the bytes, and holds nothing that a browser would change', async () => {
+    await fc.assert(
       fc.property(fc.array(action), (log) => {
         const link = encodeSession(log);
         expect(decodeSession(link)).toEqual({ log });
@@ -89,8 +89,8 @@ test.each([
   expect(inferMeaning(key, set)).toBe(meaning);
 });
 
-test('parses a server time as a full or partial timestamp, or as Unix ms', () => {
-  fc.assert(
+test('parses a server time as a full or partial timestamp, or as Unix ms', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: Date.parse('9999-12-31') }), (ms) => {
       expect(parseServerTime(formatServerTime(ms))).toBe(ms);
       expect(parseServerTime(String(ms))).toBe(ms);

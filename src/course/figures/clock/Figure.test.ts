@@ -1,6 +1,6 @@
 import { chooseGoals, Replay } from '#engine/replay/index.ts';
 import { anyInterruptedAction } from '#engine/replay/testing/any-action.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SEED } from '#tests/helpers/seed.ts';
 import { FIRST_SECOND, untilNextWake } from './delayed-set.ts';
@@ -75,7 +75,7 @@ test.each([
 test('reaches the challenges without repeating a prompt, after any earlier actions', async () => {
   // 10,000 jobs are slow to add, and the table above covers them.
   const anyButJobs = anyInterruptedAction(clock).filter(({ name }) => name !== 'jobs');
-  const property = fc.asyncProperty(fc.array(anyButJobs, { minLength: 1, maxLength: 8 }), async (actions) => {
+  const property = fc.property(fc.array(anyButJobs, { minLength: 1, maxLength: 8 }), async (actions) => {
     const replay = new Replay(clock);
     // A paused action has no prompt, so the last one plays to its end.
     await replay.do([...actions.slice(0, -1), { ...actions.at(-1), pause: undefined }]);

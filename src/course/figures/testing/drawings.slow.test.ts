@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { motionValue } from 'framer-motion';
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
@@ -54,7 +54,7 @@ test.each(FIGURE_NAMES.filter((name) => name !== 'script'))('%s can be drawn wit
   }
   await renderAfter(figure, extremes);
   await fc.assert(
-    fc.asyncProperty(fc.array(anyInterruptedAction(scenario), { minLength: 3, maxLength: 8 }), (log) =>
+    fc.property(fc.array(anyInterruptedAction(scenario), { minLength: 3, maxLength: 8 }), (log) =>
       renderAfter(figure, log),
     ),
     { numRuns: Number(process.env.FIGURE_RUNS ?? 1) },

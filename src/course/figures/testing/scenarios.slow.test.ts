@@ -2,7 +2,7 @@ import { ErrorReply, Simulator, type Reply } from '#engine/redis/index.ts';
 import { Replay, type AnyScenario, type Arg, type Frame } from '#engine/replay/index.ts';
 import { anyAction, anyInterruptedAction } from '#engine/replay/testing/any-action.ts';
 import { Frames } from '#engine/replay/frames.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { RealRedis } from '#tests/helpers/real-redis.ts';
 
@@ -76,7 +76,7 @@ for (const scenario of SCENARIOS) {
       return reply;
     });
     await fc.assert(
-      fc.asyncProperty(fc.array(anyAction(scenario), { maxLength: 12 }), async (log) => {
+      fc.property(fc.array(anyAction(scenario), { maxLength: 12 }), async (log) => {
         logs.clear();
         const replay = new Replay<unknown, Record<string, readonly Arg[]>>(scenario);
         for (const { name, args } of log) {
@@ -108,9 +108,9 @@ const TIDIES_UP = new Set(['full-memory', 'poll-or-sleep']);
 const lastFrame = (scenario: AnyScenario, log) => new Frames(scenario).replaySync(log).shown;
 
 for (const scenario of SCENARIOS.filter(({ finish }) => !finish)) {
-  test(`${scenario.id}: an interrupted action leaves the keys that were shown, and any action can follow it`, () => {
+  test(`${scenario.id}: an interrupted action leaves the keys that were shown, and any action can follow it`, async () => {
     const logs = fc.array(anyInterruptedAction(scenario), { minLength: 2, maxLength: 6 });
-    fc.assert(
+    await fc.assert(
       fc.property(logs, (log) => {
         for (const [index, { pause, ...action }] of log.entries()) {
           const { frame, moments } = lastFrame(scenario, [...log.slice(0, index), action]);

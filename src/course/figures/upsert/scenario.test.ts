@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { formatTime, HOUR, MINUTE } from '#lib/time.ts';
 import { MAIL } from '#engine/queue/keys.ts';
 import { dueBound } from '#engine/queue/scores.ts';
@@ -12,8 +12,8 @@ import { EARLIEST, upsert } from './scenario.ts';
 
 const frameAfter = (link: string) => new Replay(upsert, link).view().frame;
 
-test('nextAtMinute matches cron-parser', () => {
-  fc.assert(
+test('nextAtMinute matches cron-parser', async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(0, 30), fc.integer({ min: -HOUR, max: 24 * HOUR }), (minute, ms) => {
       expect(nextAtMinute(minute, START + ms)).toBe(nextSlot(`${minute} * * * *`, START + ms, 'UTC'));
     }),
@@ -151,7 +151,7 @@ async function runIdleWorker(state: App, hasTimePassed: boolean): Promise<void> 
 
 test('matches BullMQ on a real server for random actions', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(move, { minLength: 4, maxLength: 12 }), async (moves) => {
+    fc.property(fc.array(move, { minLength: 4, maxLength: 12 }), async (moves) => {
       await both.reset();
       const state: App = { minutes: 15, code: 'full', isIdle: false };
       await both.advance(EARLIEST + state.minutes * MINUTE - START);

@@ -2,7 +2,7 @@ import { MAIL } from '#engine/queue/keys.ts';
 import { CronExpressionParser } from 'cron-parser';
 import { Replay } from '#engine/replay/index.ts';
 import { SHELL_LINES } from '#engine/replay/testing/shell-lines.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { goals } from './contract.ts';
 import { mondayAfter } from './digest.ts';
@@ -19,8 +19,8 @@ const scores = (link: string, key: string): unknown =>
       .map(({ member, score }) => [member, score]),
   );
 
-test('finds the same next Monday as cron-parser', () => {
-  fc.assert(
+test('finds the same next Monday as cron-parser', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: 2 ** 42 }), fc.nat(23), (now, hour) => {
       const cron = CronExpressionParser.parse(`0 ${hour} * * 1`, { currentDate: new Date(now), tz: 'UTC' });
       expect(mondayAfter(now, hour)).toBe(cron.next().getTime());

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
@@ -84,11 +84,11 @@ function toSeconds(shown) {
   return Number((value * UNITS[unit]).toPrecision(12));
 }
 
-test('never rounds a time to the other side of the target, in any unit', () => {
+test('never rounds a time to the other side of the target, in any unit', async () => {
   const targets = fc
     .tuple(fc.integer({ min: 200, max: 30_000 }), fc.constantFrom(...Object.values(UNITS)))
     .map(([hundredths, unit]) => (hundredths / 100) * unit);
-  fc.assert(
+  await fc.assert(
     fc.property(targets, fc.integer({ min: -600, max: 600 }), (target, offset) => {
       const time = toSeconds(formatBeside(target * (1 + offset / 10_000), target));
       expect([0, Math.sign(offset)]).toContain(Math.sign(time - toSeconds(formatEstimate(target, 4))));

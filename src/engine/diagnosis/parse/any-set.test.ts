@@ -1,5 +1,5 @@
 /** Round-trips generated sets through every output format and wrapper. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { quote, toBytes, type ScoredMember } from '#engine/redis/index.ts';
 import { formatScore } from '#engine/redis/numbers/score.ts';
@@ -88,18 +88,18 @@ function expectReadBack(print: Print, wrap: (text: string) => string, entries: r
 
 const anyOf = <T>(named: Readonly<Record<string, T>>): fc.Arbitrary<T> => fc.constantFrom(...Object.values(named));
 
-test('reads back quoted members', () => {
+test('reads back quoted members', async () => {
   // Start with a word, because an all-numeric set could be a list of ids.
   const member = fc.string({ unit: 'grapheme' }).map((text) => `job ${text}`.replaceAll(/[^\S ]|[\u200B\u2060]/g, ''));
-  fc.assert(fc.property(anyOf(QUOTED), anyOf(WRAPPINGS), sets(member), expectReadBack), { numRuns: 1000 });
+  await fc.assert(fc.property(anyOf(QUOTED), anyOf(WRAPPINGS), sets(member), expectReadBack), { numRuns: 1000 });
 });
 
-test('reads back unquoted members', () => {
+test('reads back unquoted members', async () => {
   const member = fc.stringMatching(/^[a-z][a-z0-9:_.-]{0,20}[a-z0-9]$/);
-  fc.assert(fc.property(anyOf(PLAIN), anyOf(WRAPPINGS), sets(member), expectReadBack), { numRuns: 1000 });
+  await fc.assert(fc.property(anyOf(PLAIN), anyOf(WRAPPINGS), sets(member), expectReadBack), { numRuns: 1000 });
 });
 
-test('never throws on random fragments', () => {
+test('never throws on random fragments', async () => {
   const piece = fc.oneof(
     fc.string(),
     fc.constantFrom(
@@ -133,7 +133,7 @@ test('never throws on random fragments', () => {
       'Array',
     ),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece, { maxLength: 40 }), (pieces) => void readPaste(pieces.join(''))),
     { numRuns: 3000 },
   );

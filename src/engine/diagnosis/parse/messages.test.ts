@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { formatMessages } from '../share/messages.ts';
 import { readPaste } from './index.ts';
@@ -55,8 +55,8 @@ test('reads back every pattern as it is shared, even below an unanswered command
   }
 });
 
-test('reads back any combination of shared patterns', () => {
-  fc.assert(
+test('reads back any combination of shared patterns', async () => {
+  await fc.assert(
     fc.property(fc.subarray(PATTERNS), fc.constantFrom('output', 'job'), (patterns, source) => {
       const messages = [...new Map(patterns.map((pattern) => [pattern.id, { ...pattern, source }])).values()];
       expect(extractMessages(formatMessages({ messages, server: {} })).messages).toEqual(messages);
@@ -64,9 +64,9 @@ test('reads back any combination of shared patterns', () => {
   );
 });
 
-test('joined and cut samples keep their line numbers, survive formatting and leak no text', () => {
+test('joined and cut samples keep their line numbers, survive formatting and leak no text', async () => {
   const sample = fc.constantFrom(...samples.map(({ text }) => text));
-  fc.assert(
+  await fc.assert(
     fc.property(sample, sample, fc.nat(400), fc.nat(100), (first, second, end, start) => {
       const text = `${first.slice(0, end)}hunter2\n${second.slice(start)}`;
       const { rest, ...found } = extractMessages(text);

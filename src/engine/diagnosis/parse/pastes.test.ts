@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Inspection } from '../inspection.ts';
 import { describePaste, FIXTURES } from '../testing/paste-fixtures.ts';
@@ -8,7 +8,7 @@ test.each(FIXTURES)('$file: $name', ({ text, expected }) => {
   expect(describePaste(readPaste(text))).toEqual(expected);
 });
 
-test('joined and truncated fixtures never make the reader throw', () => {
+test('joined and truncated fixtures never make the reader throw', async () => {
   const pastedAt = Date.UTC(2026, 0, 30);
   const whole = fc.constantFrom(...FIXTURES.map(({ text }) => text));
   const truncated = fc
@@ -18,7 +18,7 @@ test('joined and truncated fixtures never make the reader throw', () => {
   const property = fc.property(parts, fc.constantFrom('\n', '\n\n', ' ', ''), (texts, separator) => {
     expect(() => new Inspection({ text: texts.join(separator), pastedAt }).result()).not.toThrow();
   });
-  fc.assert(property, { numRuns: 1500 });
+  await fc.assert(property, { numRuns: 1500 });
 });
 
 test.each([

@@ -1,5 +1,5 @@
 import { inspect } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { diagnoseText, NOW } from '../testing/diagnose-text.ts';
 import { describePaste } from '../testing/paste-fixtures.ts';
@@ -66,7 +66,7 @@ const anyReply = fc
   }));
 
 test('other log lines, a title or a remark do not change the answer, and are left out of shared copies', async () => {
-  const property = fc.asyncProperty(fc.oneof(anyLog, anyTable, anyReply), async ({ plain, noisy }) => {
+  const property = fc.property(fc.oneof(anyLog, anyTable, anyReply), async ({ plain, noisy }) => {
     expect(diagnoseText(noisy)).toMatchObject({ isRecognised: true, headline: diagnoseText(plain).headline });
     expect(repliesIn(noisy)).toEqual(repliesIn(plain));
     for (const isRedacted of [false, true]) expect(await shareEverything(noisy, isRedacted)).not.toContain('Acme');

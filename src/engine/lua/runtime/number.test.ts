@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { exponential, fixed, formatNumber, general, parseNumber } from './number.ts';
 
@@ -19,14 +19,14 @@ test('general form takes an exponent where C does', () => {
   expect(general(100, 5, true)).toBe('100.00');
 });
 
-test('seventeen digits read back as the same number', () => {
+test('seventeen digits read back as the same number', async () => {
   const positive = fc.double({ min: 0, noNaN: true, noDefaultInfinity: true });
-  fc.assert(fc.property(positive, (x) => Number(general(x, 17)) === x && Number(exponential(x, 16)) === x));
+  await fc.assert(fc.property(positive, (x) => Number(general(x, 17)) === x && Number(exponential(x, 16)) === x));
 });
 
-test('what Lua prints it reads', () => {
+test('what Lua prints it reads', async () => {
   const short = fc.integer({ min: -(10 ** 13), max: 10 ** 13 }).map((x) => x / 1000);
-  fc.assert(fc.property(short, (x) => parseNumber(formatNumber(x)) === x));
+  await fc.assert(fc.property(short, (x) => parseNumber(formatNumber(x)) === x));
   expect([Infinity, -Infinity, -0, Number.NaN].map(formatNumber)).toEqual(['inf', '-inf', '-0', '-nan']);
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Budget } from '#engine/redis/budget.ts';
 import { LuaTable, type Value } from './lua.ts';
@@ -11,8 +11,8 @@ const key = fc.oneof(
 );
 const change = fc.tuple(key, fc.option(fc.integer(), { nil: undefined }));
 
-test('a table holds what a Map would, whatever is put in and taken out', () => {
-  fc.assert(
+test('a table holds what a Map would, whatever is put in and taken out', async () => {
+  await fc.assert(
     fc.property(fc.array(change, { maxLength: 200 }), (changes) => {
       const table = new LuaTable(new Budget());
       const map = new Map<Value, Value>();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Both } from '../testing/both.ts';
 import { delay, priority, tryOnQueues } from '../testing/step-trial.ts';

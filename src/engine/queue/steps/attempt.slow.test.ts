@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Backoff } from '../backoff.ts';
 import type { StoredJob } from '../job.ts';

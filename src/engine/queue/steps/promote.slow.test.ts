@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Both, START } from '../testing/both.ts';
 import { tryOnce, tryOnQueues } from '../testing/step-trial.ts';

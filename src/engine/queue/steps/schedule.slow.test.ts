@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RealRedis } from '#tests/helpers/real-redis.ts';
 import type { StoredJob } from '../job.ts';
@@ -35,7 +35,7 @@ test('nextEverySlot is getJobSchedulerEveryNextMillis', async () => {
   const every = fc.constantFrom(40, 60, 1000);
   const offset = fc.constantFrom(0, 0, 1, 39, 70);
   await fc.assert(
-    fc.asyncProperty(fc.tuple(TIME_OR_NONE, every, TIME, offset, TIME_OR_NONE), async (args) => {
+    fc.property(fc.tuple(TIME_OR_NONE, every, TIME, offset, TIME_OR_NONE), async (args) => {
       const [previous, interval, now, ahead, startDate] = args;
       expect(nextEverySlot(previous, { every: interval, offset: ahead, startDate }, now)).toEqual({
         slot: await runEveryNextMillis(1, args),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { scoredMembers, type Reply, type Send, type Status } from '#engine/redis/index.ts';
 import type { JobOptions } from '../job-options.ts';
@@ -87,15 +87,17 @@ export async function tryOnQueues<Choice, Given>(
   prepare: (found: Found, chosen: Choice) => Promise<Trial<Given>>,
 ): Promise<Given[]> {
   const results: Given[] = [];
+  const examples: [History, Choice][] = [];
+  for (const past of RETRYING) examples.push([past, (await fc.sample(choice, { numRuns: 1 }))[0]!]);
   await fc.assert(
-    fc.asyncProperty(history, choice, async (past, chosen) => {
+    fc.property(history, choice, async (past, chosen) => {
       await both.reset();
       const found = await live(both, past);
       results.push(await tryOnce(both, await prepare(found, chosen)));
     }),
     {
       numRuns: 50 + RETRYING.length,
-      examples: RETRYING.map((past): [History, Choice] => [past, fc.sample(choice, 1)[0]!]),
+      examples,
     },
   );
   return results;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Redis } from '../redis.ts';
 import { expectReplies } from '../testing/expect-replies.ts';
@@ -113,10 +113,10 @@ describe('keys', () => {
     expect(seen).toEqual(new Set(['a', 'c', 'd']));
   });
 
-  test('a whole SCAN ends and returns each key that was there throughout, whatever came and went meanwhile', () => {
+  test('a whole SCAN ends and returns each key that was there throughout, whatever came and went meanwhile', async () => {
     const change = fc.record({ name: fc.constantFrom('SET', 'DEL'), index: fc.nat(299) });
     const rounds = fc.array(fc.array(change, { maxLength: 20 }), { minLength: 60, maxLength: 60, size: 'max' });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 300 }), fc.integer({ min: 5, max: 40 }), rounds, (size, count, changes) => {
         const redis = new Redis();
         for (let i = 0; i < size; i += 1) redis.call('SET', `k${i}`, '');

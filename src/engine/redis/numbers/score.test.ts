@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
 import { NOT_A_FLOAT } from '../protocol/errors.ts';
 import { formatScore, parseScore } from './score.ts';
@@ -71,8 +71,8 @@ describe('formatScore', () => {
     expect(formatScore(score)).toBe(text);
   });
 
-  it('prints what reads back as the same double', () => {
+  it('prints what reads back as the same double', async () => {
     const score = fc.double({ noNaN: true });
-    fc.assert(fc.property(score, (value) => Object.is(parseScore(formatScore(value)), value)));
+    await fc.assert(fc.property(score, (value) => Object.is(parseScore(formatScore(value)), value)));
   });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ErrorReply, OK, Status, type Reply } from './reply.ts';
 import { encodeReply, RequestParser } from './resp.ts';
@@ -33,7 +33,7 @@ describe('requests', () => {
   const anyByte = fc.nat(255).map((byte) => String.fromCharCode(byte));
   const bytes = fc.array(anyByte, { maxLength: 12 }).map((all) => all.join(''));
 
-  test('are read wherever the chunks are cut', () => {
+  test('are read wherever the chunks are cut', async () => {
     const request = fc.oneof(
       fc.array(bytes, { minLength: 1, maxLength: 4 }).map((words) => ({ words, sent: encodeRequest(words) })),
       fc.constant({ words: ['GET', 'a b'], sent: 'GET "a b"\r\n' }),
@@ -41,7 +41,7 @@ describe('requests', () => {
       fc.constantFrom('\r\n', '*0\r\n', '*-1\r\n', '  \n').map((sent) => ({ words: [], sent })),
     );
     const lengths = fc.array(fc.integer({ min: 0, max: 9 }), { maxLength: 60, size: 'max' });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(request), lengths, (requests, cuts) => {
         const chunks = cut(requests.map((one) => one.sent).join(''), cuts);
         expect(read(...chunks)).toEqual(requests.map((one) => one.words).filter((words) => words.length > 0));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { List, type Side } from './list.ts';
 
@@ -55,8 +55,8 @@ const step: fc.Arbitrary<(list: List, model: string[]) => void> = fc.oneof(
   fc.tuple(fc.integer({ min: -12, max: 3 }), fc.integer({ min: -3, max: 12 })).map(([start, end]) => trim(start, end)),
 );
 
-test('a list does what an array does', () => {
-  fc.assert(
+test('a list does what an array does', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { size: 'max', maxLength: 200 }), (steps) => {
       const list = new List();
       const model: string[] = [];

@@ -5,8 +5,8 @@ import { MemberSet } from './member-set.ts';
 
 const integer = fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n);
 
-test('integers are in ascending order, however they came and went', () => {
-  fc.assert(
+test('integers are in ascending order, however they came and went', async () => {
+  await fc.assert(
     fc.property(fc.array(integer), fc.array(fc.nat()), (integers, removed) => {
       const set = new MemberSet(integers.map(String));
       const left = new Set(integers);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SortedSet, type ScoredMember } from './sorted-set.ts';
 
@@ -40,8 +40,8 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 );
 
 describe('SortedSet', () => {
-  it('is what a sorted map is, whatever is done to it', () => {
-    fc.assert(
+  it('is what a sorted map is, whatever is done to it', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 200 }), fc.nat(500), fc.nat(500), (steps, start, end) => {
         const set = new SortedSet();
         const model = new Map<string, number>();

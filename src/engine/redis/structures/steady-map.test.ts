@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { SteadyMap } from './steady-map.ts';
 
-it('is what a Map is', () => {
+it('is what a Map is', async () => {
   const steps = fc.array(fc.tuple(fc.boolean(), fc.integer({ min: 0, max: 300 }).map(String)), { maxLength: 2000 });
-  fc.assert(
+  await fc.assert(
     fc.property(steps, (all) => {
       const [map, model] = [new SteadyMap<number>(), new Map<string, number>()];
       for (const [step, [isSet, key]] of all.entries()) {

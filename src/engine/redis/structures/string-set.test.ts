@@ -10,9 +10,9 @@ function numbers(size: number): StringSet {
 }
 
 describe('StringSet', () => {
-  test('behaves as a Set does, positions being 0 to size - 1', () => {
+  test('behaves as a Set does, positions being 0 to size - 1', async () => {
     const operation = fc.tuple(fc.constantFrom('add', 'delete', 'has'), fc.integer({ min: 0, max: 600 }).map(String));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(0, 100, 520), fc.array(operation, { maxLength: 200 }), (size, operations) => {
         const set = numbers(size);
         const model = new Set(set);
@@ -37,9 +37,9 @@ describe('StringSet', () => {
     expect([...set]).toEqual(['0', '2', '3', '4', '1']);
   });
 
-  test('a walk downwards meets every member that stays, whatever else is removed and added meanwhile', () => {
+  test('a walk downwards meets every member that stays, whatever else is removed and added meanwhile', async () => {
     const change = fc.record({ remove: fc.array(fc.nat(599)), add: fc.array(fc.integer({ min: 600, max: 700 })) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(change, { minLength: 70, maxLength: 70 }), (changes) => {
         const set = numbers(600);
         const staying = new Set(set);

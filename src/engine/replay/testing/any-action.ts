@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { OneOf, Whole } from '../domain.ts';
 import type { Action, Arg } from '../action.ts';
 import type { AnyScenario } from '../scenario.ts';

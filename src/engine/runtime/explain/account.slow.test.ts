@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { JobRecord } from '../record/run-record.ts';
 import { runProgram } from '../record/testing/run-program.ts';
@@ -136,7 +136,7 @@ function countAttempts({ spans }: JobRecord): number {
 
 test('accounts for every wait and attempt of generated programs', { timeout: 60_000 }, async () => {
   const totals = new Map<string, number>();
-  const property = fc.asyncProperty(
+  const property = fc.property(
     workers,
     fc.array(statements, { minLength: 10, maxLength: 18 }),
     async (worker, body) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { DAY, MINUTE } from '#lib/time.ts';
 import { KeyReplay } from '../record/key-replay.ts';
@@ -102,7 +102,7 @@ test('gives the same output, job times and keys with and without skipping', { ti
   const actions = fc.array(fc.tuple(time, queueName, action), { minLength: 1, maxLength: 4 });
   const turns = { with: 0, without: 0 };
   await fc.assert(
-    fc.asyncProperty(actions, workers, workers, fc.array(fault, { maxLength: 2 }), async (list, w0, w1, faults) => {
+    fc.property(actions, workers, workers, fc.array(fault, { maxLength: 2 }), async (list, w0, w1, faults) => {
       const files = Object.entries({ 'app.js': producer(list), 'w0.js': w0, 'w1.js': w1 });
       const spec = {
         ...DEFAULT_SETTINGS,

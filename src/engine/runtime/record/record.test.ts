@@ -1,6 +1,6 @@
 import { contentOf, Redis } from '#engine/redis/index.ts';
 import type { Keyspace } from '#engine/redis/structures/keyspace.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { KeyReplay } from './key-replay.ts';
 import { Recorder } from './recorder.ts';
@@ -116,7 +116,7 @@ function dump(db: Keyspace): unknown {
   return Object.fromEntries([...db.keys()].map((key) => [key, contentOf(db.get(key)!)]));
 }
 
-test('replays the keys at any moment, in either direction', () => {
+test('replays the keys at any moment, in either direction', async () => {
   const commands = `set a 1 PX 3, INCR a, RENAME a b, RPUSH l x y z, BLPOP l 0, BRPOPLPUSH l m 0, PEXPIRE l 2, PERSIST l,
     SADD s 1 2 3 4, SRANDMEMBER s, SPOP s, ZADD z 1 x 2 y, BZPOPMIN z 0, XADD e * f v, XTRIM e MAXLEN 1, INCR l, FLUSHALL`;
   const property = fc.property(fc.array(fc.constantFrom(...commands.split(/,\s+/)), { minLength: 20 }), (lines) => {
@@ -132,5 +132,5 @@ test('replays the keys at any moment, in either direction', () => {
       expect(dump(replay.seek(at, 2) ?? replay.seek(at)!)).toEqual(keys);
     }
   });
-  fc.assert(property, { numRuns: 30 });
+  await fc.assert(property, { numRuns: 30 });
 });

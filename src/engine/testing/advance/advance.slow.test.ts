@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Redis } from 'ioredis';
 import { afterEach, expect, test, vi } from 'vitest';
 import { createRedis } from '../create-redis.ts';
@@ -157,7 +157,7 @@ test.each(['bullmq-4', 'bullmq-5', 'bullmq'])(
   'gives the same job times and keys as advancing the timers, on %s',
   async (version) => {
     const bullmq = await import(version);
-    const property = fc.asyncProperty(scenario, async (spec) => {
+    const property = fc.property(scenario, async (spec) => {
       const skipped = await run(bullmq, spec, (redis) => redis.advance);
       expect(skipped).toEqual(await run(bullmq, spec, () => vi.advanceTimersByTimeAsync));
     });

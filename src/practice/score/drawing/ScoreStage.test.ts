@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
@@ -7,13 +7,13 @@ import { ScoreStage } from './ScoreStage.tsx';
 
 const NUMBERS = ['0', '1', '(-3)', '0.1', '1000', '1e13', '1e300', '5e-324'];
 
-test.each(LEVELS)('draws or refuses any formula in $id', (level) => {
+test.each(LEVELS)('draws or refuses any formula in $id', async (level) => {
   const operand = fc.oneof(
     fc.constantFrom(...NUMBERS),
     fc.constantFrom(...Object.keys(level.variables), `(${level.answer})`),
   );
   const operator = fc.constantFrom('+', '-', '*', '/', '%', '**', '<');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.tuple(operand, operator, operand, operator, operand), (words) => {
       const { problem, fault = '', pictures } = judgeText(level, words.join(' '));
       const shown = problem ?? fault + renderToStaticMarkup(createElement(ScoreStage, { picture: pictures[0] }));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { labelScores, widthOf } from './score-labels.ts';
 
@@ -14,9 +14,9 @@ test('shows differences only when the scores do not fit', () => {
   expect(write(scores, 46)).toEqual(['about 4.3e9', 'up by 3', 'up by 4.3e9']);
 });
 
-test('no number is wider than its block', () => {
+test('no number is wider than its block', async () => {
   const score = fc.oneof(fc.maxSafeInteger(), fc.double({ noNaN: true, noDefaultInfinity: true }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(score, { maxLength: 6 }), fc.integer({ min: 35, max: 200 }), (scores, room) => {
       for (const { value } of labelScores(scores, room).labels) expect(widthOf(value)).toBeLessThanOrEqual(room);
     }),

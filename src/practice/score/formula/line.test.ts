@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scoreOf } from './formula.ts';
 import { parseLine } from './line.ts';
@@ -77,7 +77,7 @@ test.each([
   expect(parseLine(text)).toEqual({ problem: expect.stringContaining(problem) });
 });
 
-test('returns a formula or a problem for any text', () => {
+test('returns a formula or a problem for any text', async () => {
   const unit = fc.constantFrom(
     ...'()[]+-*/?:,.<>=$@#"~ 01eLd'.split(''),
     'now',
@@ -87,7 +87,7 @@ test('returns a formula or a problem for any text', () => {
     '.to_i',
     'new ',
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit, maxLength: 14 }), (text) => {
       const result = parseLine(text);
       expect(result.problem ?? result.term).toBeTruthy();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scoreOf, substitute } from './formula.ts';
 import { parseFormula } from './parse.ts';
@@ -61,9 +61,9 @@ test('writes out a job’s arithmetic', () => {
   expect(substitute(parse('priority*2**32-Date.now()'), JOB)).toBe('2 × 2**32 − 1000');
 });
 
-test('returns a formula or a problem for any text', () => {
+test('returns a formula or a problem for any text', async () => {
   const unit = fc.constantFrom(...'()+-*/?:,.<>=!&| 01e_'.split(''), 'now', 'max');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit }), (text) => {
       const result = parse(text);
       expect(result.problem ?? result.term).toBeTruthy();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EditHistory } from './edit-history.ts';
 import { NO_SETTINGS } from './question.ts';
@@ -14,9 +14,9 @@ function open(opening) {
   return field;
 }
 
-test('gives each formula its own settings after any sequence of confirming, pasting, undoing and redoing', () => {
+test('gives each formula its own settings after any sequence of confirming, pasting, undoing and redoing', async () => {
   const action = fc.constantFrom('a', 'b', 'c', 'confirm', 'undo', 'undo', 'redo', 'redo');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(action, { maxLength: 30, size: 'max' }), (actions) => {
       const stack = [{ text: 'a', settings: { ...NO_SETTINGS, ignoresFlags: true }, example: 'A' }];
       const field = open(stack[0]);

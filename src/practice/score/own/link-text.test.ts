@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseLine } from '../formula/line.ts';
 import { EXAMPLES } from './examples.ts';
@@ -41,9 +41,9 @@ test.each(EXAMPLES)('leaves the example “$title” unchanged', ({ title, text 
   expect(writeLinkText(saved)).toBe(writeSaved(saved));
 });
 
-test('asks the recipient the same question', () => {
+test('asks the recipient the same question', async () => {
   const few = names({ minLength: 1, maxLength: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(few, few, names(), names(), names({ maxLength: 2 }), (used, keys, others, ranged, constants) => {
       const choices = [
         ...constants.map((name) => constant(name, '1000')),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseLine } from '../formula/line.ts';
 import { EXAMPLES } from './examples.ts';
@@ -157,7 +157,7 @@ function apply(settings, question, { field, index, kind, typed: text }) {
   return change ? chooseInput(settings, input, change) : undefined;
 }
 
-test('whatever the editor can produce survives saving and loading', () => {
+test('whatever the editor can produce survives saving and loading', async () => {
   const formula = fc.constantFrom(
     'tier * 1e16 + time.Now().UnixMicro()',
     'weight * 86400 + 17',
@@ -178,7 +178,7 @@ test('whatever the editor can produce survives saving and loading', () => {
     typed,
   });
 
-  fc.assert(
+  await fc.assert(
     fc.property(formula, fc.array(edit, { maxLength: 8 }), (text, edits) => {
       let settings = NO_SETTINGS;
       for (const step of edits) {

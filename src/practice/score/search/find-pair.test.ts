@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { NotFiniteError, scoreOf, type Formula, type Values } from '../formula/formula.ts';
 import { parseFormula } from '../formula/parse.ts';
@@ -75,7 +75,7 @@ const smallOrderings = fc.record({
   isHighestFirst: fc.boolean(),
 });
 
-test('agrees with brute force on packings with a small disturbance', () => {
+test('agrees with brute force on packings with a small disturbance', async () => {
   const disturbances = fc.constantFrom(
     '0',
     'b',
@@ -89,7 +89,7 @@ test('agrees with brute force on packings with a small disturbance', () => {
     'a * c / 9',
     '2**53',
   );
-  fc.assert(
+  await fc.assert(
     fc.property(smallOrderings, disturbances, between(1, 6), (ordering, disturbance, scale) => {
       const text = `(${listPackings(ordering).formulas.at(-1)}) * ${scale} + ${disturbance}`;
       const formula = parse(text);
@@ -115,10 +115,10 @@ test.each([
   'p * 1e10 + floor(n - n / N)',
   'p * 1e10 + q * 1e5 + n',
   'p * 1e10 + n + (q == -P)',
-])('finds the fault planted in %s', (template) => {
+])('finds the fault planted in %s', async (template) => {
   const { variables, ...rest } = sortBy(whole('p', -1e5, 1e5), { ...COUNTER, maxGap: 100 });
   const ordering = { ...rest, variables: [...variables, whole('q', -1e5, 0)] };
-  fc.assert(
+  await fc.assert(
     fc.property(between(1, 1e5), between(1e6, 2e9), (p, n) =>
       expectVerdict(template.replaceAll('P', String(p)).replaceAll('N', String(n)), ordering, true),
     ),
@@ -126,8 +126,8 @@ test.each([
   );
 });
 
-test('tells a tight packing of three keys from one that is short by one', () => {
-  fc.assert(
+test('tells a tight packing of three keys from one that is short by one', async () => {
+  await fc.assert(
     fc.property(between(2, 1e4), between(2, 1e7), (size, gap) => {
       const ordering = sortBy(whole('a', -50, 50), whole('b', 1, size), { ...TIME, maxGap: gap - 1 });
       expectVerdict(`a * ${size * gap} + b * ${gap} + t`, ordering, false);

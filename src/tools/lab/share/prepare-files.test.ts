@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { EXAMPLE_NAMES } from '#course/lesson/code/example-files.ts';
 import { listAssignments } from '#engine/runtime/index.ts';
@@ -102,9 +102,11 @@ describe('a settings tab', () => {
     ['hex', '0123456789abcdef'],
     ['base 36', '0123456789abcdefghijklmnopqrstuvwxyz'],
     ['base 64', '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ+/'],
-  ])('replaces nearly every value of 32 random characters of %s, under any name', (_, alphabet) => {
+  ])('replaces nearly every value of 32 random characters of %s, under any name', async (_, alphabet) => {
     const secret = fc.string({ unit: fc.constantFrom(...alphabet), minLength: 32, maxLength: 32 });
-    const missed = fc.sample(fc.noBias(secret), 500).filter((value) => shareSetting(`SERVICE=${value}`) === value);
+    const missed = (await fc.sample(fc.noBias(secret), { numRuns: 500 })).filter(
+      (value) => shareSetting(`SERVICE=${value}`) === value,
+    );
     expect(missed.length).toBeLessThan(5);
   });
 });
@@ -288,7 +290,7 @@ describe('code', () => {
     expect(shareCode(source)).toBe(source);
   });
 
-  test('changes nothing in a program without secrets', () => {
+  test('changes nothing in a program without secrets', async () => {
     const name = fc.constantFrom('name', 'jobId', 'host', 'pattern', 'key', 'TOKEN_TTL', 'author', 'passed');
     const text = fc.string({ unit: 'grapheme' }).filter((value) => !value.includes('://'));
     const word = fc.constantFrom(
@@ -316,7 +318,7 @@ describe('code', () => {
     const declaration = fc.tuple(name, value).map(([key, code]) => `{ const ${key} = ${code}; }`);
     const separator = fc.constantFrom('\n', '\r\n', '\n\n  ');
     const program = fc.array(fc.tuple(fc.oneof(fc.constantFrom(...HARMLESS), declaration), separator));
-    fc.assert(
+    await fc.assert(
       fc.property(program, fc.nat(), (lines, number) => {
         const files = [
           { name: 'main.ts', source: `${lines.flat().join('')}process.env.TOKEN_TTL_MS;`, startAt: 5 },

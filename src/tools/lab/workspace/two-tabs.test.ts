@@ -2,7 +2,7 @@
  * Drives two browser tabs with random actions and delayed storage events. The model is the set of texts that must stay
  * reachable. Typing only appends, so a text is reachable if some draft's file starts with it.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import { DEFAULT_SETTINGS } from '#engine/runtime/run-spec.ts';
 import { createStorage } from '#tests/helpers/storage.ts';
@@ -167,10 +167,10 @@ test.each([
   ['an exercise', false],
 ])(
   'code saved in %s stays reachable until the reader deletes it',
-  (_, isLab) => {
+  async (_, isLab) => {
     vi.stubGlobal('location', new URL('https://example.com/lab/'));
     vi.stubGlobal('history', { replaceState() {} });
-    fc.assert(
+    await fc.assert(
       fc.property(steps, (actions) => {
         const model = new Model(isLab);
         for (const [name, index, choice] of actions) {

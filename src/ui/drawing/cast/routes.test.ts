@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { drop, follow, hop, over } from './routes.ts';
 
@@ -8,7 +8,7 @@ test.each([
   ['hop', hop(40)],
   ['over', over(100)],
   ['drop', drop],
-])('%s starts and ends where it is told to, even if those are the same point', (_, route) => {
+])('%s starts and ends where it is told to, even if those are the same point', async (_, route) => {
   const check = (from, to) => {
     const at = follow(route(from, to));
     for (const [share, end] of [
@@ -17,7 +17,7 @@ test.each([
     ])
       expect(Math.hypot(at(share).x - end.x, at(share).y - end.y)).toBeLessThan(0.01);
   };
-  fc.assert(fc.property(point, point, check), {
+  await fc.assert(fc.property(point, point, check), {
     examples: [
       [
         { x: 5, y: 5 },

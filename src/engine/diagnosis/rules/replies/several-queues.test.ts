@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { buildSnapshotCommand } from '../../snapshot/command.ts';
 import { diagnoseText, exchange } from '../../testing/diagnose-text.ts';
@@ -70,8 +70,8 @@ const stuckAmongOthers = fc
     return { stuck, orders: [0, 1, 2].map((at) => others.toSpliced(at, 0, stuck)) };
   });
 
-test('mentions a stuck queue in the headline, wherever it comes among idle and busy ones', () => {
-  fc.assert(
+test('mentions a stuck queue in the headline, wherever it comes among idle and busy ones', async () => {
+  await fc.assert(
     fc.property(stuckAmongOthers, ({ stuck, orders }) => {
       const earlier = `, but an earlier one shows ${stuck.waiting.toLocaleString('en-GB')} waiting and none active.`;
       for (const text of [...NAMED_LAYOUTS, ...OTHER_LAYOUTS].flatMap((layout) => orders.map(layout))) {
@@ -83,8 +83,8 @@ test('mentions a stuck queue in the headline, wherever it comes among idle and b
   );
 });
 
-test('names the stuck queue wherever its name is plain, in any order', () => {
-  fc.assert(
+test('names the stuck queue wherever its name is plain, in any order', async () => {
+  await fc.assert(
     fc.property(stuckAmongOthers, ({ stuck, orders }) => {
       for (const text of NAMED_LAYOUTS.flatMap((layout) => orders.map(layout)))
         expect(diagnoseText(text).headline, text).toBe(`Queue \`${stuck.name}\`: ${STUCK}`);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SEED } from '#tests/helpers/seed.ts';
 import { parseInput } from '../../parse/input.ts';
@@ -40,10 +40,9 @@ describe('planted secrets', () => {
   test.each(SAMPLES)('are removed from sampled tokens of $name', async ({ text }) => {
     const variants = SECRETS.flatMap((secret) => plant(text, /\w+/g, secret));
     const size = Math.min(variants.length, PLANTS_PER_SAMPLE);
-    const [chosen] = fc.sample(fc.subarray(variants, { minLength: size, maxLength: size }), {
+    const [chosen] = await fc.sample(fc.noBias(fc.subarray(variants, { minLength: size, maxLength: size })), {
       seed: SEED + text.length,
       numRuns: 1,
-      unbiased: true,
     });
     const copies = new Set<string>();
     for (const planted of chosen!) {
@@ -75,7 +74,7 @@ describe('planted secrets', () => {
   test('are removed when inserted anywhere in joined fixtures', async () => {
     const sample = fc.constantFrom(...SAMPLES.map(({ text }) => text));
     await fc.assert(
-      fc.asyncProperty(sample, sample, fc.nat(), fc.constantFrom(...SECRETS), async (first, second, offset, secret) => {
+      fc.property(sample, sample, fc.nat(), fc.constantFrom(...SECRETS), async (first, second, offset, secret) => {
         const text = `${first}\n${second}`;
         const at = offset % text.length;
         expect(await shareEverything(`${text.slice(0, at)} ${secret} ${text.slice(at)}`, true)).not.toMatch(LEAK);
@@ -139,8 +138,8 @@ test('gives an id the same alias everywhere, and drops unrelated commands', asyn
   expect(await shareText(text, 'paste', true)).toMatch(/"job-1".*repeat:job-1:1706648460000:lock\n"\(removed\)"$/s);
 });
 
-test('aliases preserve both lexicographic and numeric order', () => {
-  fc.assert(
+test('aliases preserve both lexicographic and numeric order', async () => {
+  await fc.assert(
     fc.property(fc.uniqueArray(fc.nat().map(String)), fc.array(fc.string()), (numbers, words) => {
       const ids = [...new Set([...numbers, ...words])].toSorted();
       const aliases = orderedAliases(ids, { keepNumbers: true, hasScheduledJobs: true });

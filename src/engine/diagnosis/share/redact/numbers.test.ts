@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SEED } from '#tests/helpers/seed.ts';
 import { exchange } from '../../testing/diagnose-text.ts';
@@ -16,10 +16,10 @@ test.each([
   expect(await shareText(text, 'paste', true)).toContain(`2) "${kept}"`);
 });
 
-test('times in nanoseconds move by less than a minute and keep their order', () => {
+test('times in nanoseconds move by less than a minute and keep their order', async () => {
   const start = fc.double({ min: 1e18, max: 4.1e18, noNaN: true });
   const offsets = fc.array(fc.integer({ min: 0, max: 5 * NS_PER_MINUTE }));
-  fc.assert(
+  await fc.assert(
     fc.property(start, offsets, (first, later) => {
       const times = [...new Set(later.map((offset) => first + offset))].toSorted((a, b) => a - b);
       const rounded = approximateScores(times);

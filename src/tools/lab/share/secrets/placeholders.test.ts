@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runSource } from '#engine/runtime/testing/run-source.ts';
 import { prepareFiles } from '../prepare-files.ts';
@@ -79,7 +79,7 @@ test('a new secret differs from the placeholders of a program that came from a l
   ]);
 });
 
-test('a link has exactly the values that were ticked, and the whole program if they all were', () => {
+test('a link has exactly the values that were ticked, and the whole program if they all were', async () => {
   const lines = [
     "login({ password: '%' });",
     "use('%', `${a}:%`);",
@@ -95,7 +95,7 @@ test('a link has exactly the values that were ticked, and the whole program if t
     fc
       .array(fc.tuple(fc.constantFrom(...templates), fc.constantFrom(...values)), { minLength: 1 })
       .map((pairs) => pairs.map(([template, value]) => `${template.replaceAll('%', value)}\n`).join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(filled(lines), filled(settings), fc.subarray(values), (source, env, kept) => {
       const files = program(`${source}const { A, B_PASSWORD, C, D } = process.env;`, env);
       const shared = share(files, ...kept);

@@ -1,5 +1,5 @@
 import { range } from 'd3-array';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fold, GAP_WIDTH } from './fold.ts';
 
@@ -16,8 +16,8 @@ test('keeps a watched job in preference to the last, but not to the job that mov
   expect(draw(fold(20, 5, 0, 15))).toBe('0 +14 15 +3 19');
 });
 
-test('counts every job once, in order, within the room that it has', () => {
-  fc.assert(
+test('counts every job once, in order, within the room that it has', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 60 }), fc.integer({ min: 4, max: 9 }), fc.nat(), (count, slots, position) => {
       const kept = position % count;
       const cells = fold(count, slots, kept);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { placeCallout } from './callout.ts';
 import { measureTimeline } from './measures.ts';
@@ -22,11 +22,11 @@ test.each(SCORES)('on a laptop, the head of the lesson’s jobs has a clear spot
       expect.soft(place(jobsAt(dues.slice(claimed), score), 0, 195, measure(width)).isClear).toBe(true);
 });
 
-test('a callout stays on the stage, hides no other job’s labels if it is clear, and doesn’t move with the clock', () => {
+test('a callout stays on the stage, hides no other job’s labels if it is clear, and doesn’t move with the clock', async () => {
   const time = fc.integer({ min: 0, max: 20 }).map((step) => 30 * step);
   const dues = fc.array(time, { minLength: 6, maxLength: 6 });
   const widths = fc.integer({ min: 280, max: 800 });
-  fc.assert(
+  await fc.assert(
     fc.property(dues, fc.nat(5), time, widths, fc.constantFrom(...SCORES), (times, rank, now, width, score) => {
       const jobs = jobsAt(times, score);
       const [callout, atStart] = [now, 0].map((each) => place(jobs, rank, each, measure(width)));

@@ -1,5 +1,5 @@
 import { pairs } from 'd3-array';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { measureTimeline } from './measures.ts';
 import { perchJobs } from './perches.ts';
@@ -16,9 +16,9 @@ test.each([280, 372, 758])('at %i px, two jobs that share a time stay full-sized
   expect(isSmall(3)).toEqual([true, true, true]);
 });
 
-test('finds room for any six jobs, above their due times and clear of each other’s labels', () => {
+test('finds room for any six jobs, above their due times and clear of each other’s labels', async () => {
   const time = fc.integer({ min: 0, max: 20 }).map((step) => 30 * step);
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(time, { minLength: 6, maxLength: 6 }),
       time,
