@@ -366,11 +366,10 @@ describe('a generated key', () => {
     ['base 64 for URLs', '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ-_'],
     ['letters, digits and symbols', '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ!@#$%^&*'],
     ['printable ASCII', String.fromCharCode(...Array.from({ length: 94 }, (_, index) => 33 + index))],
-  ])('of 32 characters of %s is nearly always replaced', (_, alphabet) => {
+  ])('of 32 characters of %s is nearly always replaced', async (_, alphabet) => {
     const key = fc.string({ unit: fc.constantFrom(...alphabet), minLength: 32, maxLength: 32 });
-    const missed = fc
-      .sample(fc.noBias(key), 500)
-      .filter((value) => !shareCode(`use(${JSON.stringify(value)});`).includes('removed'));
+    const keys = await fc.sample(fc.noBias(key), { numRuns: 500 });
+    const missed = keys.filter((value) => !shareCode(`use(${JSON.stringify(value)});`).includes('removed'));
     expect(missed.length).toBeLessThan(5);
   });
 
