@@ -41,6 +41,8 @@ export default defineConfig({
   security: { csp: contentSecurityPolicy },
   // External stylesheets are cached across pages and need no CSP exception.
   build: { inlineStylesheets: 'never' },
+  // Scoping adds no specificity, so that a page's stylesheet can override a component's.
+  scopedStyleStrategy: 'where',
   vite: {
     plugins: [virtualModules, clientMoves, groupChunks, groupStyles, labWorker([licences.plugin])],
     // See scripts/build/vite.mjs.
