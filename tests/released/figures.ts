@@ -45,7 +45,12 @@ export async function loadScenario({ figure, walkthrough: name = 'moveToActive' 
   const walkthrough = await loadWalkthrough(name as WalkthroughName);
   const scripts = await loadScripts(...walkthrough.scripts);
   const source = toText(scripts[walkthrough.scripts[0]!]!.content);
-  return scriptScenario(walkthrough, scripts, sourceLines(source, await loadLineRuns(walkthrough.file)));
+  return scriptScenario(
+    name as WalkthroughName,
+    walkthrough,
+    scripts,
+    sourceLines(source, await loadLineRuns(walkthrough.file)),
+  );
 }
 
 /** The challenges that a figure sets on its page, named as progress stores them. */

@@ -23,7 +23,14 @@ const scenario = {
     },
   },
 };
-const withSubsteps = { ...scenario, substeps: { action: 'to', of: ({ line }) => ({ position: line, length: 9 }) } };
+const withSubsteps = {
+  ...scenario,
+  substeps: {
+    actions: ['to'],
+    jumpTo: (_, line) => ({ name: 'to', args: [line] }),
+    of: ({ line }) => ({ position: line, length: 9 }),
+  },
+};
 
 const wordOf = (replay) => replay.view().frame.state.word;
 

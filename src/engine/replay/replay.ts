@@ -66,7 +66,11 @@ export class Replay<State, Actions extends ActionArgs<Actions>> extends TimeMach
         },
         saveOpening: openings.save,
         linkName: 'The link to this figure',
-        substeps: substeps && { action: substeps.action, of: ({ frame }) => substeps.of(frame.state) },
+        substeps: substeps && {
+          actions: substeps.actions,
+          jumpTo: ({ frame }, substep) => substeps.jumpTo(frame.state, substep),
+          of: ({ frame }) => substeps.of(frame.state),
+        },
       },
       { log: [], shown: { ...start.shown, pausedAt: undefined } },
     );

@@ -9,8 +9,10 @@ export interface Position {
 
 /** Steps inside the result of an action, such as the lines of a script. */
 export interface Substeps<Shown> {
-  /** The continuous action that jumps to a substep. Its only argument is the substep's number. */
-  readonly action: string;
+  /** The names of the continuous actions that jump to a substep. */
+  readonly actions: readonly string[];
+  /** The action that jumps to a substep, which may be past the last one. */
+  jumpTo(shown: Shown, substep: number): Action;
   of(shown: Shown): Position;
 }
 
@@ -30,30 +32,30 @@ export class Stepping<Shown> {
     };
   }
 
-  goTo(history: History, step: number): History {
+  goTo(history: History, step: number, shown: Shown): History {
     if (!this.#substeps) return seek(history, step);
     const substep = Math.max(step - this.#countActions(appliedActions(history)), 0);
-    return append(history, [{ name: this.#substeps.action, args: [substep] }], () => true);
+    return append(history, [this.#substeps.jumpTo(shown, substep)], () => true);
   }
 
   /** Undoes the last action if the reader has not stepped since, or is at the first substep. Otherwise steps back. */
-  back(history: History, step: number): History {
+  back(history: History, step: number, shown: Shown): History {
     const actions = appliedActions(history);
     const last = actions.findLastIndex((action) => !this.#isSubstep(action));
     const isUndo = last === actions.length - 1 || step === this.#countActions(actions);
-    return isUndo ? seek(history, last) : this.goTo(history, step - 1);
+    return isUndo ? seek(history, last) : this.goTo(history, step - 1, shown);
   }
 
   /** Redoes an undone action together with the stepping that followed it. Otherwise steps forward. */
-  forward(history: History, step: number): History {
+  forward(history: History, step: number, shown: Shown): History {
     const { log, position } = history;
-    if (position === log.length) return this.goTo(history, step + 1);
+    if (position === log.length) return this.goTo(history, step + 1, shown);
     const next = log.findIndex((action, index) => index > position && !this.#isSubstep(action));
     return seek(history, next === -1 ? log.length : next);
   }
 
   #isSubstep({ name }: Action): boolean {
-    return name === this.#substeps?.action;
+    return this.#substeps?.actions.includes(name) ?? false;
   }
 
   #countActions(actions: readonly Action[]): number {

@@ -100,14 +100,17 @@ export class TimeMachine<Shown extends object> {
       };
     });
 
-  readonly goTo = (step: number): Pending => this.#navigate(() => this.#stepping.goTo(this.#history, step));
+  readonly goTo = (step: number): Pending =>
+    this.#navigate(() => this.#stepping.goTo(this.#history, step, this.view()));
 
   readonly back = (): Pending =>
     this.#navigate(
-      () => this.#history.replacement?.undo?.() ?? this.#stepping.back(this.#history, this.view().position),
+      () =>
+        this.#history.replacement?.undo?.() ?? this.#stepping.back(this.#history, this.view().position, this.view()),
     );
 
-  readonly forward = (): Pending => this.#navigate(() => this.#stepping.forward(this.#history, this.view().position));
+  readonly forward = (): Pending =>
+    this.#navigate(() => this.#stepping.forward(this.#history, this.view().position, this.view()));
 
   /** Remembers the history. @returns a function that goes back to it, as if nothing had been done since */
   readonly bookmark = (): (() => Pending) => {

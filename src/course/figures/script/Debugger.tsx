@@ -2,6 +2,7 @@ import { useCallback, type ReactNode } from 'react';
 import { placesOfKeys, placesOfLines } from '#workbench/prompt/places.ts';
 import type { PartProps } from '#ui/figure/index.ts';
 import { KeysPane } from './KeysPane.tsx';
+import { placeOf } from './place.ts';
 import { sentBefore } from './run-script.ts';
 import type { ScriptActions, ScriptState } from './scenario.ts';
 import type { SourceLine } from './source-lines.ts';
@@ -15,10 +16,10 @@ interface DebuggerProps extends Pick<PartProps<ScriptState, ScriptActions>, 'fra
 
 /** The whole script beside its raw keys and local variables. */
 export function Debugger({ walkthrough, lines, frame, act }: DebuggerProps): ReactNode {
-  const { run, position } = frame.state;
+  const { run, stops, position } = frame.state;
   const { steps, commands } = run.trace;
   // A stable callback lets unchanged rows skip rendering.
-  const goTo = useCallback((target: number) => act('to', target), [act]);
+  const goTo = useCallback((target: number) => act('at', ...placeOf({ run, stops }, target)), [act, run, stops]);
   const justSent = commands.slice(steps[position - 1]?.sent ?? 0, sentBefore(run, position));
   return (
     <div className="script-panes">

@@ -11,7 +11,9 @@ import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { keyspace, plain } from '#engine/queue/testing/keyspace.ts';
 import { firstValues, type Walkthrough, type Values } from './walkthrough.ts';
 import { WALKTHROUGH_NAMES, loadWalkthrough, type WalkthroughName } from './walkthroughs/index.ts';
-import { runScript } from './run-script.ts';
+import { NUMBERED_STOPS } from './numbered-steps.ts';
+import { placeOf, positionOf } from './place.ts';
+import { sentBefore, runScript } from './run-script.ts';
 import { scriptScenario } from './scenario.ts';
 import { solutions } from './contract.ts';
 import { lineRuns } from './line-runs.ts';
@@ -59,7 +61,7 @@ function walkthroughOf(name: WalkthroughName): Walkthrough {
 }
 
 const replayOf = (name: WalkthroughName, link = '') =>
-  new Replay(scriptScenario(walkthroughOf(name), scripts, linesOf.get(name)!), link);
+  new Replay(scriptScenario(name, walkthroughOf(name), scripts, linesOf.get(name)!), link);
 
 function frameAfter(name: WalkthroughName, link = '') {
   return replayOf(name, link).view().frame;
@@ -162,7 +164,7 @@ test.each(WALKTHROUGH_NAMES)('%s: shows the replies that the script received', (
   const { steps, commands } = frameAfter(name).state.run.trace;
   const replay = replayOf(name);
   for (const [position, { sent }] of steps.entries()) {
-    replay.act('to', position);
+    replay.act('at', ...placeOf(replay.view().frame.state, position));
     const [exchange] = replay.view().frame.exchanges;
     if (sent === 0) continue;
     expect(exchange?.command).toEqual(commands[sent - 1]?.words);
@@ -188,7 +190,7 @@ test.each(WALKTHROUGH_NAMES)('%s: Back undoes a changed input and Forward redoes
     await replay.forward();
     expect(shown()).toEqual(changed);
 
-    replay.act('to', 1);
+    replay.act('at', 0, 0, 1);
     await replay.back();
     const firstLine = shown();
     // The change is a step, too.
@@ -203,9 +205,54 @@ test.each(WALKTHROUGH_NAMES)('%s: Back undoes a changed input and Forward redoes
   }
 });
 
+test.each(WALKTHROUGH_NAMES)('%s: every position has a place that leads back to it', (name) => {
+  for (const values of choices(walkthroughOf(name))) {
+    const replay = replayOf(name);
+    replay.act('job', ...Object.values(values));
+    const { state } = replay.view().frame;
+    const positions = Array.from({ length: state.run.trace.steps.length + 1 }, (_, position) => position);
+    expect(positions.map((position) => positionOf(state, placeOf(state, position)))).toEqual(positions);
+  }
+});
+
+const lastCommand = (run, position) => (position === run.trace.steps.length ? 'end' : sentBefore(run, position));
+
+test.each(WALKTHROUGH_NAMES)('%s: a place keeps its command when BullMQ adds or removes a line', (name) => {
+  const { run, stops } = frameAfter(name).state;
+  const { steps } = run.trace;
+  for (let changed = 1; changed < steps.length; changed += 1) {
+    const longer = {
+      run: { ...run, trace: { ...run.trace, steps: steps.toSpliced(changed, 0, steps[changed - 1]) } },
+      stops: stops.map(({ position }) => ({ position: position < changed ? position : position + 1 })),
+    };
+    for (const [from, to] of [
+      [{ run, stops }, longer],
+      [longer, { run, stops }],
+    ]) {
+      const positions = Array.from({ length: from.run.trace.steps.length + 1 }, (_, position) => position);
+      expect(positions.map((position) => lastCommand(to.run, positionOf(to, placeOf(from, position))))).toEqual(
+        positions.map((position) => lastCommand(from.run, position)),
+      );
+    }
+  }
+});
+
+test.each(Object.entries(NUMBERED_STOPS))('%s still has the stops by which older links are read', (name, numbered) => {
+  expect(frameAfter(name).state.stops).toHaveLength(numbered.length);
+});
+
+test('Finish and Forward write a place in the link, after a numbered step too', async () => {
+  const replay = replayOf('promote');
+  await replay.open('1.to-3');
+  await replay.forward();
+  expect(replay.view()).toMatchObject({ position: 4, frame: { state: { position: 4 } } });
+  await replay.goTo(replay.view().length);
+  expect(replay.link()).toBe('3.to-3.at-99-0-0._end');
+});
+
 test('stepping discards an undone change', () => {
   const replay = replayOf('addPrioritizedJob');
-  replay.act('to', 0);
+  replay.act('at', 0, 0, 0);
   replay.act('job', 2, 1_706_648_400_000);
   replay.back();
   const { length } = replay.view();
@@ -261,7 +308,7 @@ test('jumps to a line’s next execution, wrapping round to the first', () => {
 
 describe.each(WALKTHROUGH_NAMES)('the goal of %s', (name) => {
   const isReached = (link: string): boolean => {
-    const scenario = scriptScenario(walkthroughOf(name), scripts, linesOf.get(name)!);
+    const scenario = scriptScenario(name, walkthroughOf(name), scripts, linesOf.get(name)!);
     return scenario.goals![0]!.isReached(new Replay(scenario, link).view().frame);
   };
 
@@ -277,7 +324,7 @@ test.each<[name: keyof typeof solutions, link: string]>([
   ['counter-wrap', '1.job-1.to-99'],
   ['paused-duplicates', '1.job-300000.to-999'],
 ])('the goal of %s is not reached by the near miss %s', (name, link) => {
-  const scenario = scriptScenario(walkthroughOf(name), scripts, linesOf.get(name)!);
+  const scenario = scriptScenario(name, walkthroughOf(name), scripts, linesOf.get(name)!);
   expect(scenario.goals![0]!.isReached(new Replay(scenario, link).view().frame)).toBe(false);
 });
 
@@ -298,7 +345,7 @@ test('no two goals have the same name', () => {
 test.each(WALKTHROUGH_NAMES)('%s: every sentence fits the status line', (name) => {
   const replay = replayOf(name);
   for (let position = 0; position <= replay.view().frame.state.run.trace.steps.length; position += 1) {
-    replay.act('to', position);
+    replay.act('at', ...placeOf(replay.view().frame.state, position));
     expect(replay.view().frame.sentence.length).toBeLessThanOrEqual(MAX_SENTENCE);
   }
 });

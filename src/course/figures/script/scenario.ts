@@ -2,10 +2,13 @@ import { jobKey, MAIL, type Scripts } from '#engine/queue/index.ts';
 import { commands as everyCommand, toText, type Budget } from '#engine/redis/index.ts';
 import { whole, type Frame, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
 import { describeStep } from './describe-step.ts';
+import { renumber } from './numbered-steps.ts';
+import { placeOf, positionOf, type Place } from './place.ts';
 import { BEFORE_START, buildTour, OPENING_TEXT, type Stop } from './tour/build-tour.ts';
 import { firstValues, watchedKeys, type Moment, type Walkthrough, type Values } from './walkthrough.ts';
 import { positionAfter, runScript, sentBefore, type ScriptRun } from './run-script.ts';
 import type { SourceLine } from './source-lines.ts';
+import type { WalkthroughName } from './walkthroughs/index.ts';
 
 interface Recording {
   /** The walkthrough's inputs. */
@@ -25,17 +28,20 @@ export type ScriptActions = {
   stop: readonly [index: number];
   /** Restarts the tour with new inputs, in field order. */
   rerun: readonly number[];
-  /** Opens the debugger at a position. */
-  to: readonly [position: number];
+  /** Opens the debugger at a place. */
+  at: Place;
+  /** The same for older links, which have a step's number instead. */
+  to: readonly [step: number];
   /** Restarts the debugger with new inputs, in field order. */
   job: readonly number[];
 };
 
-/** Positions and stops past the end are clamped. */
+/** Places and stops past the end are clamped. */
 const INDEX = whole(0, 9_999);
 
 /** A traced script, shown as a tour or in a debugger. Back and Forward move by line only in the debugger. */
 export function scriptScenario(
+  walkthroughName: WalkthroughName,
   walkthrough: Walkthrough,
   scripts: Scripts,
   lines: readonly SourceLine[],
@@ -73,7 +79,8 @@ export function scriptScenario(
     commands: () => everyCommand,
     watch: () => watched,
     substeps: {
-      action: 'to',
+      actions: ['at', 'to'],
+      jumpTo: (state, position) => ({ name: 'at', args: placeOf(state, position) }),
       of: ({ position, stop, run }) =>
         stop === undefined ? { position, length: run.trace.steps.length } : { position: 0, length: 0 },
       sent: ({ position, run }) =>
@@ -91,7 +98,19 @@ export function scriptScenario(
         continuous: true,
         run: (context, ...inputs) => showStop(context, record(inputs, context.budget), 0),
       },
-      to: { params: [INDEX], continuous: true, run: (context, position) => showLine(context, context.state, position) },
+      at: {
+        params: [INDEX, INDEX, INDEX],
+        continuous: true,
+        run: (context, ...place) => showLine(context, context.state, positionOf(context.state, place)),
+      },
+      to: {
+        params: [INDEX],
+        continuous: true,
+        run(context, step) {
+          const position = renumber(walkthroughName, context.state.run, step, cache[0]!.recording.stops);
+          return showLine(context, context.state, position);
+        },
+      },
       job: {
         params,
         continuous: true,

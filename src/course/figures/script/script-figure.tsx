@@ -5,6 +5,7 @@ import { Button, NumberField, Switch } from '#ui/controls/index.ts';
 import { defineFigure, type FigureComponent, type PartProps } from '#ui/figure/index.ts';
 import { code } from '#lib/words.ts';
 import { Debugger } from './Debugger.tsx';
+import { placeOf } from './place.ts';
 import { positionAfter, sentBefore } from './run-script.ts';
 import { scriptScenario, type ScriptActions, type ScriptState } from './scenario.ts';
 import { loadLineRuns } from './script-files.ts';
@@ -60,7 +61,7 @@ export async function scriptFigure(name: WalkthroughName): Promise<FigureCompone
     ));
   }
 
-  return defineFigure(scriptScenario(walkthrough, scripts, lines), {
+  return defineFigure(scriptScenario(name, walkthrough, scripts, lines), {
     title,
     description: `A guided tour of BullMQ’s ${code(file)}. Each stop shows one statement of the script and the keys that it uses. The script holds any job that is between two keys.`,
     prompt: PROMPT,
@@ -68,7 +69,7 @@ export async function scriptFigure(name: WalkthroughName): Promise<FigureCompone
     embed: `script/${name}`,
     scenery: walkthrough.tour.lanes.includes('delayed') ? 'timeline' : 'line',
     Panel,
-    startAgain: ({ state }) => hasEnded(state) && [state.stop === undefined ? 'to' : 'stop', 0],
+    startAgain: ({ state }) => hasEnded(state) && (state.stop === undefined ? ['at', 0, 0, 0] : ['stop', 0]),
     Actions,
     Options,
   });
@@ -81,6 +82,7 @@ function Actions({ frame, act }: Props): ReactNode {
   const { run, position, stops, stop } = frame.state;
   const end = run.trace.steps.length;
   const isDebugging = stop === undefined;
+  const goTo = (target: number): void => act('at', ...placeOf(frame.state, target));
   const latestStop = Math.max(
     stops.findLastIndex((passed) => passed.position <= position),
     0,
@@ -91,17 +93,14 @@ function Actions({ frame, act }: Props): ReactNode {
         main
         disabled={hasEnded(frame.state)}
         aria-label={isDebugging ? 'Next command' : 'Next stop'}
-        onClick={() => (isDebugging ? act('to', positionAfter(run, sentBefore(run, position))) : act('stop', stop + 1))}
+        onClick={() => (isDebugging ? goTo(positionAfter(run, sentBefore(run, position))) : act('stop', stop + 1))}
       >
         Next
       </Button>
-      <Button
-        disabled={position === end}
-        onClick={() => (isDebugging ? act('to', end) : act('stop', stops.length - 1))}
-      >
+      <Button disabled={position === end} onClick={() => (isDebugging ? goTo(end) : act('stop', stops.length - 1))}>
         Finish
       </Button>
-      <Switch checked={isDebugging} onChange={(isOn) => (isOn ? act('to', position) : act('stop', latestStop))}>
+      <Switch checked={isDebugging} onChange={(isOn) => (isOn ? goTo(position) : act('stop', latestStop))}>
         Debugger
       </Switch>
     </>

@@ -21,7 +21,7 @@ async function open(name: WalkthroughName, link = '') {
   const walkthrough = await loadWalkthrough(name);
   const scripts = await loadScripts(...walkthrough.scripts);
   const lines = sourceLines(toText(scripts[walkthrough.scripts[0]!]!.content), await loadLineRuns(walkthrough.file));
-  const scenario = scriptScenario(walkthrough, scripts, lines);
+  const scenario = scriptScenario(name, walkthrough, scripts, lines);
   return { walkthrough, lines, scenario, replay: new Replay(scenario, link) };
 }
 
