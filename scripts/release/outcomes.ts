@@ -1,13 +1,11 @@
 import { createServer, type RunnableDevEnvironment } from 'vite';
 import { virtualModules } from '#site/build/virtual-modules.ts';
-import { fingerprint } from '#tests/released/keys.ts';
-import type { Opened } from '#tests/released/open-link.ts';
-import type { Recording } from '#tests/released/releases.ts';
+import { outcomeOf } from '#tests/released/outcome.ts';
 import type { Release } from './merge.ts';
 import type { Recorder } from './recorder.ts';
 
-/** Replays each link and session without a browser, to add what the page didn't show: every key, and a script's line. */
-export async function addDigests({ links, sessions }: Recorder): Promise<Pick<Release, 'links' | 'sessions'>> {
+/** Replays each link and session without a browser, to add what the page didn't show. */
+export async function addOutcomes({ links, sessions }: Recorder): Promise<Pick<Release, 'links' | 'sessions'>> {
   // The scenarios import Lua and virtual modules, which only Vite can load.
   const vite = await createServer({
     configFile: false,
@@ -21,16 +19,15 @@ export async function addDigests({ links, sessions }: Recorder): Promise<Pick<Re
     const { openLink, openSession } =
       await runner.import<typeof import('#tests/released/open-link.ts')>('/tests/released/open-link.ts');
     return {
-      links: await Promise.all(links.map(async (entry) => withDigest(entry, await openLink(entry.link)))),
+      links: await Promise.all(links.map(async (entry) => ({ ...entry, ...outcomeOf(await openLink(entry.link)) }))),
       sessions: await Promise.all(
-        sessions.map(async (entry) => withDigest(entry, await openSession(entry.path, entry.key, entry.text))),
+        sessions.map(async (entry) => ({
+          ...entry,
+          ...outcomeOf(await openSession(entry.path, entry.key, entry.text)),
+        })),
       ),
     };
   } finally {
     await vite.close();
   }
-}
-
-function withDigest<Shown extends Recording>({ line, ...shown }: Shown, opened: Opened): Shown & { digest: string } {
-  return { ...(shown as Shown), line: line ?? opened.line, digest: fingerprint(opened.keys) };
 }

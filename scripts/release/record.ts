@@ -6,9 +6,9 @@ import { Child } from '#tests/helpers/child.ts';
 import { readReleases, type Entries } from '#tests/released/releases.ts';
 import { exitWith, log } from '../cli.mjs';
 import { findProgram } from '../setup/programs.mjs';
-import { addDigests } from './digests.ts';
 import { recordEmbeds, recordLessons } from './lessons.ts';
 import { addRelease, type Release } from './merge.ts';
+import { addOutcomes } from './outcomes.ts';
 import { Recorder } from './recorder.ts';
 import { listRoutes } from './routes.ts';
 import {
@@ -74,7 +74,7 @@ async function record(): Promise<Release> {
     return {
       name: commit.slice(0, 8),
       routes: listRoutes(dist),
-      ...(await addDigests(recorder)),
+      ...(await addOutcomes(recorder)),
       lab: [lab],
       score,
       sizing: [sizing],

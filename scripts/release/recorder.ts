@@ -7,8 +7,8 @@ import { contentOf } from '../../e2e/figures.ts';
 /** Collects the links and saved sessions of one browser tab, each with what the page showed. */
 export class Recorder {
   readonly page: Page;
-  readonly links: Omit<Entries['links'], 'digest'>[] = [];
-  readonly sessions: Omit<Entries['sessions'], 'digest'>[] = [];
+  readonly links: Entries['links'][] = [];
+  readonly sessions: Entries['sessions'][] = [];
 
   constructor(page: Page) {
     this.page = page;
@@ -50,7 +50,7 @@ export class Recorder {
 
   async #read(part: string): Promise<Recording> {
     const root = this.page.locator(part);
-    const { line, lists } = await contentOf(root);
+    const { lists } = await contentOf(root);
     const keys = lists
       .filter(({ members }) => members.length > 0)
       .map(({ key, members }) => {
@@ -59,6 +59,6 @@ export class Recorder {
       });
     // The playground's steps are its commands, and the inspector has none.
     const steps = Number((await root.getAttribute('data-step')) ?? (await root.locator('.transcript-line').count()));
-    return { part, steps, ...(line && { line }), keys: keys.toSorted() };
+    return { part, steps, keys: keys.toSorted() };
   }
 }

@@ -50,6 +50,15 @@ export function describeEnds(recorded: string, keys: ReadonlyMap<string, Content
     .join(', ')}`;
 }
 
+/** The members of each list and sorted set. In a queue, that says which state each job is in. */
+export function listMembers(keys: ReadonlyMap<string, Content>): string[] {
+  return [...keys.keys()].toSorted().flatMap((name) => {
+    const content = keys.get(name)!;
+    if (content.type === 'list') return `${name}: ${abbreviate(content.elements)}`;
+    return content.type === 'zset' ? `${name}: ${abbreviate(content.members.map(({ member }) => member))}` : [];
+  });
+}
+
 /** A digest of every key and value, drawn or not. */
 export function fingerprint(keys: ReadonlyMap<string, Content>): string {
   const entries = [...keys.keys()].toSorted().map((name) => [name, keys.get(name)]);

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import { describeEnds, describeLike, fingerprint, keyName } from './keys.ts';
+import { describeEnds, describeLike, keyName } from './keys.ts';
 import { openLink, openSession, type Opened } from './open-link.ts';
+import { outcomeOf } from './outcome.ts';
 import { readList } from './releases.ts';
-import { CHANGED_DATA, hasOldStepCount, REMOVED_ACTION } from './superseded.ts';
+import { CHANGED_BY_BULLMQ, CHANGED_DATA, REMOVED_ACTION } from './superseded.ts';
 
 /** Lists that were drawn like keys but never existed in Redis. */
 const DRAWING_ONLY = /^(?:claimed|KEYS|(?:worker|run by) [A-C]|worker-[12]|payment requests)$/;
@@ -12,7 +13,7 @@ const DRAWN_WITH_A_GAP = '?same-millisecond-band=';
 
 const RULE =
   'A released link must replay to the same keys, so a scenario keeps its actions and its starting data. Undo that change, ' +
-  'and use a new action or opening instead: see docs/compatibility.md#changing-a-figures-starting-data. Never edit the record';
+  'and use a new action or opening instead: see docs/compatibility.md#changing-a-figures-starting-data. If BullMQ changed, list the link in superseded.ts. Never edit the record';
 
 function expectKeys(opened: Opened, recorded: readonly string[], describeKey = describeLike): void {
   const keys = recorded.filter((key) => !DRAWING_ONLY.test(keyName(key)));
@@ -22,16 +23,18 @@ function expectKeys(opened: Opened, recorded: readonly string[], describeKey = d
   ).toEqual(keys);
 }
 
-for (const { release, link, steps, line, keys, digest } of readList('links')) {
+for (const { release, link, steps, keys, digest, jobs, place } of readList('links')) {
   test(`${release}: ${link.slice(0, 80)}`, async () => {
     const opened = await openLink(link);
     const removed = REMOVED_ACTION[link];
     expect(opened.problem, RULE).toMatch(removed ?? /^$/);
-    expect(opened.line, RULE).toBe(line);
-    if (!removed && !hasOldStepCount(release, link)) expect(opened.steps, RULE).toBe(steps);
+    // The debugger counts each line as a step, and BullMQ can add or remove a line.
+    if (!removed && !opened.script) expect(opened.steps, RULE).toBe(steps);
+    const changed = CHANGED_BY_BULLMQ.find(([links]) => links.test(link))?.[1];
+    expect(outcomeOf(opened), RULE).toEqual(changed ?? { digest, jobs, place });
+    if (changed || opened.runsBullmq || CHANGED_DATA.has(link)) return;
     const hasGap = link.includes(DRAWN_WITH_A_GAP) && !keys.some((key) => key.includes(' in all'));
-    if (!CHANGED_DATA.has(link)) expectKeys(opened, keys, hasGap ? describeEnds : describeLike);
-    expect(fingerprint(opened.keys), RULE).toBe(digest);
+    expectKeys(opened, keys, hasGap ? describeEnds : describeLike);
   });
 }
 
@@ -40,6 +43,6 @@ for (const { release, path, key, text, steps, keys, digest } of readList('sessio
     const opened = await openSession(path, key, text);
     expect(opened, RULE).toMatchObject({ problem: '', steps });
     expectKeys(opened, keys);
-    expect(fingerprint(opened.keys), RULE).toBe(digest);
+    expect(outcomeOf(opened), RULE).toEqual({ digest });
   });
 }

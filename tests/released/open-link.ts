@@ -18,7 +18,10 @@ export interface Opened {
   /** The message shown to the reader; empty if the link opened whole. */
   readonly problem: string;
   readonly steps: number;
-  readonly line?: string | undefined;
+  /** Set for a script's walkthrough. */
+  readonly script?: ScriptState | undefined;
+  /** Whether the figure runs BullMQ's own client, whose timing varies between versions. */
+  readonly runsBullmq?: boolean;
   readonly keys: ReadonlyMap<string, Content>;
 }
 
@@ -56,7 +59,6 @@ async function openFigure(path: string, query: URLSearchParams): Promise<Opened>
   const replay = new Replay(scenario, placed.opening, placed.earlierOpening);
   await replay.open(query.get(placed.id)!);
   const { problem, position, frame } = replay.view();
-  const script = placed.figure === 'script' ? (frame.state as ScriptState) : undefined;
 
   // A frame holds only the keys that its drawing watches, so read the simulator itself.
   const frames = new Frames(scenario);
@@ -65,7 +67,8 @@ async function openFigure(path: string, query: URLSearchParams): Promise<Opened>
   return {
     problem,
     steps: position,
-    line: script?.run.trace.steps[script.position]?.line.toString(),
+    script: placed.figure === 'script' ? (frame.state as ScriptState) : undefined,
+    runsBullmq: scenario.finish !== undefined,
     keys: new Map([...db.keys()].map((key) => [key, contentOf(db.get(key)!)])),
   };
 }

@@ -6,18 +6,25 @@ export interface Recording {
   /** CSS selector of the figure or tool. */
   readonly part: string;
   readonly steps: number;
-  /** The current line of a script figure. */
-  readonly line?: string | undefined;
   /** `key: member=score, …` for each key that was drawn. */
   readonly keys: readonly string[];
 }
 
+/** What replaying it led to, including the keys that were not drawn. */
+export interface Outcome {
+  /** Of every key and value. A figure that runs BullMQ or one of its scripts has `jobs` instead. */
+  readonly digest?: string;
+  /** The members of each list and sorted set, without their scores. */
+  readonly jobs?: readonly string[];
+  /** A script's inputs, and its last command or its end. */
+  readonly place?: string;
+}
+
 /** What each list of the record holds, by the name of its file. */
 export interface Entries {
-  /** `digest` covers every key, drawn or not. */
-  readonly links: Recording & Readonly<Record<'link' | 'digest', string>>;
+  readonly links: Recording & Outcome & { readonly link: string };
   /** What a page saved in sessionStorage. */
-  readonly sessions: Recording & Readonly<Record<'path' | 'key' | 'text' | 'digest', string>>;
+  readonly sessions: Recording & Outcome & Readonly<Record<'path' | 'key' | 'text', string>>;
   /** A lab link and what running it printed. */
   readonly lab: Readonly<Record<'link' | 'console', string>>;
   /** A link to Write the score, with the formula and the verdict that it showed. */

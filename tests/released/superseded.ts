@@ -1,6 +1,7 @@
-/** Links from 58b64ad that b10281a read differently. The later reading wins, and the record's digest pins it. */
+/** Released links that are read differently today. */
+import type { Outcome } from './releases.ts';
 
-/** The figure's sample jobs changed. */
+/** The figure's sample jobs changed between 58b64ad and b10281a. The record's digest pins the later reading. */
 export const CHANGED_DATA: ReadonlySet<string> = new Set([
   '/?two-readings=1.take#two-readings',
   '/r4/?two-readings=1.take#two-readings',
@@ -23,6 +24,24 @@ export const REMOVED_ACTION: Readonly<Record<string, string>> = {
   '/r4-03/packing-two-keys/?edge-of-the-double=1.tier-2097152.counters-wrap.look-tom#edge-of-the-double': 'look',
 };
 
-/** 58b64ad did not count editing a script figure's fields as a step. */
-export const hasOldStepCount = (release: string, link: string): boolean =>
-  release === '58b64ad' && link.includes('=1.job-');
+const PRIORITIES_KEPT = ['emq:mail:marker: 0, 1', 'emq:mail:prioritized: urgent, report, yours'];
+
+/** Links that end differently because BullMQ has changed, with today's outcome. Give the reason above each group. */
+export const CHANGED_BY_BULLMQ: readonly (readonly [links: RegExp, outcome: Outcome])[] = [
+  // Since 6.9.11, promoteJobs() keeps priorities, and adds each job to `prioritized` before it removes it from `delayed`.
+  [/promote-one=[13]\.promote-alert\.all\b/, { digest: 'keys: 7, digest: cff5b807' }],
+  [/promote-one=1\.promote-resize\.all#/, { digest: 'keys: 7, digest: b9aa0cd1' }],
+  [/promote-one=3\..*\.again\.promote-report\.all\._end/, { digest: 'keys: 7, digest: 154fa317' }],
+  [
+    /promote-jobs-forgets=[13]\.(?:job|rerun)-4\..*to-47/,
+    { place: 'debugger with inputs [4], at the end', jobs: PRIORITIES_KEPT },
+  ],
+  [/promote-jobs-forgets=3\.stop-0\..*to-47/, { place: 'debugger with inputs [3], at the end', jobs: PRIORITIES_KEPT }],
+  [
+    /promote-jobs-forgets=3\.to-36\._end/,
+    {
+      place: 'debugger with inputs [3], after HGET emq:mail:yours',
+      jobs: ['emq:mail:delayed: yours, report', 'emq:mail:marker: 0, 1', 'emq:mail:prioritized: urgent'],
+    },
+  ],
+];
