@@ -26,8 +26,7 @@ export function loadLibraries(
   globals: Globals,
   builtins: Record<string, unknown>,
 ): Libraries {
-  const crypto = { ...(builtins.crypto as object), createHash: createScriptHash };
-  const modules: Record<string, unknown> = { ...builtins, ...createInternalModules(getProcess), crypto };
+  const modules = createLibraryModules(getProcess, builtins);
   const module = { exports: {} as Libraries };
   const scope = {
     ...globals,
@@ -65,10 +64,15 @@ function refuseProcessorFile(): never {
   throw new Error('The lab cannot run a processor from a file. Pass a function to the Worker instead.');
 }
 
-/** Built-in modules with only what the libraries need, which is too little to offer to programs. */
-function createInternalModules(getProcess: () => VirtualProcess): Record<string, unknown> {
+/** What the libraries can import: a program's built-in modules, and others with too little in them to offer to programs. */
+export function createLibraryModules(
+  getProcess: () => VirtualProcess,
+  builtins: Record<string, unknown>,
+): Record<string, unknown> {
   const connect = (options: SocketOptions): Socket => new Socket(getProcess(), options);
   return {
+    ...builtins,
+    crypto: { ...(builtins.crypto as object), createHash: createScriptHash },
     // Treating every host as an IP address avoids DNS lookups.
     net: { createConnection: connect, isIP: () => 4 },
     tls: { connect },

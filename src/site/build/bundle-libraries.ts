@@ -19,8 +19,10 @@ export interface LibraryBundle {
 let cached: LibraryBundle | undefined;
 
 /** Bundles the installed bullmq and ioredis. */
-export function bundleLibraries(): LibraryBundle {
-  if (cached) return cached;
+export const bundleLibraries = (): LibraryBundle => (cached ??= buildLibraries({ minify: true }));
+
+/** Bundles them afresh. Without `minify`, variables keep their names, so a test can follow them. */
+export function buildLibraries({ minify }: { readonly minify: boolean }): LibraryBundle {
   const { outputFiles, metafile } = buildSync({
     stdin: { contents: ENTRY, resolveDir: process.cwd() },
     absWorkingDir: process.cwd(),
@@ -28,7 +30,7 @@ export function bundleLibraries(): LibraryBundle {
     bundle: true,
     format: 'cjs',
     target: 'es2022',
-    minify: true,
+    minify,
     // Class names appear in errors and console output.
     keepNames: true,
     // ioredis's logger looks for this. The lab's worker has none, and Node warns when it is read.
@@ -42,6 +44,5 @@ export function bundleLibraries(): LibraryBundle {
   const folders = Object.keys(metafile.inputs).flatMap(
     (path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? [],
   );
-  cached = { source: outputFiles[0]!.text, packages: [...new Set(folders)] };
-  return cached;
+  return { source: outputFiles[0]!.text, packages: [...new Set(folders)] };
 }

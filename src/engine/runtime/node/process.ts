@@ -1,7 +1,7 @@
 import { HALT } from '../meter.ts';
 import type { VirtualProcess } from '../virtual-process.ts';
 
-const NODE_VERSION = '24.0.0';
+const NODE_VERSION = '26.0.0';
 const SIGNALS: Readonly<Record<number, string>> = {
   1: 'SIGHUP',
   2: 'SIGINT',

@@ -22,6 +22,8 @@ export const util = {
   TextEncoder,
   promisify: Object.assign(promisify, { custom: PROMISIFY_CUSTOM }),
   isDeepStrictEqual,
+  // BullMQ's worker calls this on anything that a handler throws.
+  types: { isNativeError: (value: unknown): boolean => Object.prototype.toString.call(value) === '[object Error]' },
   deprecate: (original: Function): Function => original,
   debuglog: () => (): void => {},
   // Output is not a terminal.
