@@ -67,6 +67,7 @@ const job = v.looseObject({
   onFailure: v.optional(v.picklist(['fail-parent', 'continue-parent', 'ignore'])),
   maxAttempts: v.optional(v.number()),
   hasBackoff: v.optional(v.boolean()),
+  delay: v.optional(v.number()),
   writes: v.array(v.number()),
 });
 

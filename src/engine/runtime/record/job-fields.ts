@@ -24,6 +24,8 @@ export function createJob(words: readonly string[]): JobDraft | undefined {
   const attempts = Number(/"attempts":"?(\d{1,15})/.exec(options)?.[1]);
   if (attempts > 0) job.maxAttempts = attempts;
   if (options.includes('"backoff":')) job.hasBackoff = true;
+  const delay = Number(fieldOf(words, 2, 'delay'));
+  if (delay > 0 && Number.isFinite(delay)) job.delay = delay;
   return job;
 }
 

@@ -39,6 +39,8 @@ export interface JobRecord {
   /** Its `attempts` option, if it has one. */
   readonly maxAttempts?: number;
   readonly hasBackoff?: boolean;
+  /** The delay that it was added with, in ms. Its first span is shorter by the time that the job took to reach Redis. */
+  readonly delay?: number;
   /** Indices into the record's `writes`. */
   readonly writes: readonly number[];
 }

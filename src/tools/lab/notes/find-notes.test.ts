@@ -184,6 +184,7 @@ describe('jobs that are not due yet', () => {
   test.each([
     ['Date.now() + 5000', 'warning'],
     ['Math.floor(Date.now() / 1000) + 5', 'info'],
+    ['Math.floor(Date.now() / 1000) + 1', 'info'],
   ])('says that a delay of %s looks like a timestamp', async (delay, level) => {
     const notes = await notesOn(`${WORKER}\nawait queue.add('remind', {}, { delay: ${delay} });`);
     expect(notes).toMatchObject([{ level, text: saying('`remind` looks like a timestamp'), place: { line: 3 } }]);

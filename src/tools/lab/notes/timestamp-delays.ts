@@ -14,7 +14,7 @@ const MISTAKES = {
 export function findDelayMistake({ spec }: Run, job: JobRecord): keyof typeof MISTAKES | undefined {
   const { from, to, dueAt } = job.spans.at(-1)!;
   if (dueAt === undefined || to !== undefined || isScheduled(job)) return undefined;
-  const delay = dueAt - from;
+  const delay = (job.spans.length === 1 && job.delay) || dueAt - from;
   if (isBelievable(delay)) return 'timestamp-as-delay';
   return isTimeInSeconds({ delay, timestamp: spec.startTime + from }) ? 'seconds-as-delay' : undefined;
 }
