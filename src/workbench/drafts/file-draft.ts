@@ -14,7 +14,11 @@ export interface FileDraftState extends SessionState {
 const TITLE = 'Your code';
 
 /** Owners whose drafts may be out of date if they have no hash. Other such drafts are taken to be up to date. */
-const CHANGED_STARTERS: ReadonlySet<string> = new Set(['exercise/auction', 'exercise/reminders']);
+const CHANGED_STARTERS: ReadonlySet<string> = new Set([
+  'exercise/auction',
+  'exercise/express-parcels',
+  'exercise/reminders',
+]);
 
 const specOf = (file: ProgramFile): RunSpec => ({ ...DEFAULT_SETTINGS, files: [file] });
 

@@ -1,3 +1,5 @@
+import { RELEASE } from '../incidents/express-parcels/index.ts';
+
 type Edit = readonly [before: string, after: string];
 
 /** Fixes that a reader might try, as edits to the starter. */
@@ -19,9 +21,8 @@ const storeKey = (seconds: number): Edit[] => [
   beforePaying(`await redis.set(job.data.refundId, randomUUID(), 'EX', ${seconds}, 'NX');`),
   key('await redis.get(job.data.refundId)'),
 ];
-const release = (code: string): Edit => ['await queue.promoteJobs();', code];
-const promoteThen = (code: string): string =>
-  `const jobs = await queue.getDelayed(); await queue.promoteJobs(); ${code}`;
+const release = (code: string): Edit => [RELEASE, code];
+const pushThen = (code: string): string => `const jobs = await queue.getDelayed(); ${RELEASE} ${code}`;
 const HOLD_IN_LIST: Edit = ['await queue.add(', "if (delay) await redis.rpush('held', parcel); else await queue.add("];
 const releaseList = (read: string, after: string): Edit =>
   release(`for (let parcel; (parcel = await redis.${read}); ) {
@@ -118,14 +119,16 @@ export const ATTEMPTS: Readonly<Record<string, Attempts>> = {
         /not been packed/,
         release('for (const job of await queue.getDelayed(0, 99)) await job.promote();'),
       ],
-      'restoring each priority after promoteJobs()': [BRIEFLY_IN_WAIT, release(promoteThen(RESTORE_EACH))],
-      'restoring the priorities without waiting for promoteJobs()': [
+      'restoring each priority after the push': [BRIEFLY_IN_WAIT, release(pushThen(RESTORE_EACH))],
+      'restoring the priorities without waiting for the push': [
         BRIEFLY_IN_WAIT,
-        release(`const jobs = await queue.getDelayed(); await Promise.all([queue.promoteJobs(), ...${RESTORE_ALL}]);`),
+        release(pushThen(`await Promise.all(${RESTORE_ALL});`).replace('await redis\n', 'redis\n')),
       ],
       'pausing the queue, which a crash leaves with parcels in wait': [
         /was waiting|was next/,
-        release(`await queue.pause(); ${promoteThen(RESTORE_EACH)} await queue.resume();`),
+        release(
+          `await queue.pause(); ${pushThen(RESTORE_EACH).replace('return;', 'return queue.resume();')} await queue.resume();`,
+        ),
       ],
       'popping a held parcel before adding it': [/not been packed/, HOLD_IN_LIST, releaseList("lpop('held')", '')],
       'pushing new orders to the front of wait': [
@@ -134,6 +137,7 @@ export const ATTEMPTS: Readonly<Record<string, Attempts>> = {
       ],
     },
     sound: {
+      'promoting every delayed job': [release('await queue.promoteJobs();')],
       'changing each delay to zero': [release('for (const job of await queue.getDelayed()) await job.changeDelay(0);')],
       'holding the parcels in a list until the release': [
         HOLD_IN_LIST,

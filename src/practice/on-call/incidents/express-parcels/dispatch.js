@@ -2,6 +2,7 @@ import { Queue } from 'bullmq';
 import { Redis } from 'ioredis';
 
 const connection = { host: 'localhost' };
+const redis = new Redis(connection);
 const queue = new Queue('packing', { connection });
 const PRIORITIES = { express: 1, standard: 5, economy: 10 };
 
@@ -15,11 +16,17 @@ async function addParcel(parcel, service) {
 
 // On a quiet morning, the supervisor can release them early.
 async function releaseHeldParcels() {
-  await queue.promoteJobs();
+  const held = await redis.zrange('bull:packing:delayed', 0, -1);
+  if (held.length === 0) return;
+  await redis
+    .multi()
+    .zrem('bull:packing:delayed', ...held)
+    .lpush('bull:packing:wait', ...held)
+    .zadd('bull:packing:marker', 0, '0') // Wakes the packer.
+    .exec();
 }
 
 // Requests from the warehouse arrive on a list.
-const redis = new Redis(connection);
 while (true) {
   const [, request] = await redis.blpop('requests', 0);
   const { action, parcel, service } = JSON.parse(request);

@@ -25,6 +25,9 @@ const DEADLINE = 30 * MINUTE;
 /** How long a new order or a release may take to reach the queue, in ms. */
 const GRACE = 2000;
 
+/** The body of the starter's `releaseHeldParcels`. */
+export const RELEASE = /const held = .*\.exec\(\);/s.exec(starter)![0];
+
 /** The old code had not put it in the wrong place. */
 const isNew = ({ readyAt }: Parcel): boolean => readyAt > START + CALLED_AT;
 
@@ -115,28 +118,28 @@ export const incident: Incident<readonly Parcel[]> = {
     },
   ],
   reading: [
-    { path: '/r4-01/promote-one-by-name/#promote-all-delayed-jobs', title: 'Promote all delayed jobs' },
+    { path: '/r4-01/promote-one-by-name/#run-a-delayed-job-now', title: 'Run a delayed job now' },
     { path: '/r4-03/zpopmin/#the-wait-list-comes-first', title: 'The wait list comes first' },
   ],
   rules: Object.values(RULES),
   exercise: {
-    title: '`promoteJobs()` ignores priority',
+    title: 'A hand-written release ignores priority',
     symptom:
       'The release pushed every held job onto the `wait` list, whatever its priority. A worker empties that list before it looks at `prioritized`.',
     goal: 'Release the economy parcels without letting them overtake more urgent ones.',
     hints: [
-      'Adding the jobs works correctly. Is there another way to move a job out of `delayed`?',
+      'Adding the jobs works correctly. Can BullMQ move a job out of `delayed` for you?',
       '`job.promote()` respects the job’s priority, and `queue.getDelayed()` returns the jobs that are being held.',
     ],
     starter: { name: 'dispatch.js', source: starter },
     solution: patch(starter, [
-      'await queue.promoteJobs();',
+      RELEASE,
       `for (const job of await queue.getDelayed()) {
     await job.promote().catch((error) => console.warn(job.id, error.message));
   }`,
     ]),
     explanation:
-      '`job.promote()` puts a job that has a priority into `prioritized`, where more urgent jobs can overtake it. It throws if a job has left `delayed` in the meantime, so the loop should report that job and carry on. In production, also skip jobs that have a `repeatJobKey`.',
+      '`job.promote()` puts a job that has a priority into `prioritized`, where more urgent jobs can overtake it. It throws if a job has left `delayed` in the meantime, so the loop should report that job and carry on. `queue.promoteJobs()` works here too, but in production the delayed set also holds retries and schedulers’ runs, which a loop lets you skip.',
     harness: { name: 'warehouse.js', source: harness },
     coverage:
       'We crashed your code after its writes during orders and releases, and held 120 parcels that were ordered in one millisecond. We didn’t judge the order of the parcels that were already in `wait`, or let a held parcel become due during a release.',
