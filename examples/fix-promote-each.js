@@ -1,4 +1,4 @@
-// job.promote() respects priorities, and queue.promoteJobs() does not.
+// Promoting each job keeps its priority, and lets you skip schedulers.
 import { Queue, Worker } from 'bullmq';
 
 const connection = {
@@ -37,19 +37,16 @@ async function promoteDelayedJobs(queue) {
 }
 // #endregion
 
-for (const withFix of [false, true]) {
-  console.log(withFix ? '\nWith the fix:' : 'Without the fix:');
-  await queue.obliterate({ force: true });
+await queue.obliterate({ force: true });
 
-  // #region shown
-  await queue.add('urgent', {}, { priority: 1 });
-  await queue.add('yours', {}, { priority: 3, delay: 60_000 });
+// #region shown
+await queue.add('urgent', {}, { priority: 1 });
+await queue.add('yours', {}, { priority: 3, delay: 60_000 });
+await queue.upsertJobScheduler('yearly', { pattern: '0 0 1 1 *' });
 
-  if (withFix) await promoteDelayedJobs(queue);
-  else await queue.promoteJobs();
-  console.log('ran', await runAll());
-  // #endregion
-}
+await promoteDelayedJobs(queue);
+console.log('ran', await runAll());
+// #endregion
 
 await worker.close();
 await queue.obliterate({ force: true });

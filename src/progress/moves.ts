@@ -429,6 +429,8 @@ export const MOVES: readonly Move[] = [
   { kind: 'challenge', from: '#board/not-first', to: null },
   { kind: 'challenge', from: '#score-update/best', to: null },
   { kind: 'challenge', from: '#edge-of-the-double/first-tie', to: null },
+  { kind: 'challenge', from: '#promote-one/tier-2-first', to: null },
+  { kind: 'challenge', from: '#script/two-nowhere', to: null },
 
   ...RELEASED_NOTES.flatMap(movesOfNote),
   { kind: 'figure', from: '/field-notes/#key-order', to: '/field-notes/keys-in-another-order/#key-order' },

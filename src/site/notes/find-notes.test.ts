@@ -19,6 +19,7 @@ test.each([
     'Error: Job wait render timed out before finishing, no finish notification arrived after 500ms (id=9)',
     ['wait-until-finished'],
   ],
+  ['Error: Custom Id cannot be a reserved name: de:42:pay', ['custom-id']],
   ['{"level":50,"err":{"message":"Custom Id cannot contain :"},"queue":"mail"}', ['custom-id']],
   ['HTTPError: 429 Too Many Requests', ['rate-limit-429']],
   ['AxiosError: Request failed with status code 429', ['rate-limit-429']],

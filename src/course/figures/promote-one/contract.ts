@@ -8,7 +8,7 @@ export const gestures: readonly Gesture[] = [
   press('Promote all'),
 ];
 
-export const goals = { twice: '1.promote-alert.promote-alert', 'tier-2-first': '1.promote-alert.all' };
+export const goals = { twice: '1.promote-alert.promote-alert', 'all-early': '1.all' };
 
 export const crowded = [
   '.all',

@@ -1,7 +1,7 @@
 import { countDue, MAIL, promote, promoteAll } from '#engine/queue/index.ts';
 import { oneOf, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
 import { code, count, list } from '#lib/words.ts';
-import { DELAYED, RANKED, runOrder, setUp, WAITING } from '../shared/scenarios/delayed-jobs.ts';
+import { DELAYED, RANKED, setUp, WAITING } from '../shared/scenarios/delayed-jobs.ts';
 import { hiding } from '../shared/scenarios/hiding.ts';
 import { OPENS } from '../shared/data/jobs.ts';
 
@@ -41,11 +41,16 @@ function promoteByName(context: ActionContext<PromoteState>, id: string): Result
   };
 }
 
-function promoteEvery({ state, send }: ActionContext<PromoteState>): Result<PromoteState> {
-  const jobs = promoteAll(send, MAIL);
+function promoteEvery(context: ActionContext<PromoteState>): Result<PromoteState> {
+  const due = countDue(context.prepare, MAIL, OPENS);
+  const { length } = promoteAll(hiding(context, 'HGET'), MAIL);
+  const outcome =
+    length === 0
+      ? 'found no delayed jobs, so nothing moves'
+      : `took every delayed job. It promoted ${length}, although ${count(due, 'job')} were due`;
   return {
-    state: { ...state, refused: undefined },
-    sentence: `${code('queue.promoteJobs()')} moved ${count(jobs.length, 'job')} to the wait list, ignoring priorities.`,
+    state: { ...context.state, refused: undefined },
+    sentence: `${code('queue.promoteJobs()')} ${outcome}.`,
   };
 }
 
@@ -78,13 +83,10 @@ export const promoteOne: Scenario<PromoteState, PromoteActions> = {
         !state.promoted.includes('alert') && !keys.sortedSet(MAIL.delayed).some(({ member }) => member === 'alert'),
     },
     {
-      name: 'tier-2-first',
-      text: 'Use “Promote all” to get `report` ahead of `alert`.',
-      needsReset: ({ keys }) => keys.sortedSet(MAIL.prioritized).some(({ member }) => member === 'report'),
-      isReached({ keys }) {
-        const ready = runOrder(keys);
-        return ready.includes('alert') && ready.includes('report') && ready.indexOf('report') < ready.indexOf('alert');
-      },
+      name: 'all-early',
+      text: 'Use “Promote all” to release a job that isn’t due.',
+      isReached: ({ state, keys }) => keys.sortedSet(MAIL.delayed).length + state.promoted.length < DELAYED.length,
+      needsReset: ({ state }) => state.promoted.length === DELAYED.length,
     },
   ],
 };

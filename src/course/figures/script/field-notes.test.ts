@@ -61,8 +61,12 @@ const OUTCOMES: Readonly<Record<NoteName, { readonly [key: string]: unknown }>> 
   },
   'promote-jobs-forgets': {
     [MAIL.delayed]: undefined,
-    [MAIL.wait]: ['report', 'yours'],
-    [MAIL.prioritized]: [['urgent', TIER + 1]],
+    [MAIL.wait]: undefined,
+    [MAIL.prioritized]: [
+      ['urgent', TIER + 1],
+      ['report', 2 * TIER + 3],
+      ['yours', 3 * TIER + 2],
+    ],
   },
   'tier-past-2-21': {
     [MAIL.prioritized]: [

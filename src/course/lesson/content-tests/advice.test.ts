@@ -56,9 +56,15 @@ test.each([
   ['restoring jobs after a failover', /A job may be lost|unfinished job again/, /restore the missing ones/],
   ['failParentOnFailure', /`failParentOnFailure: true`/, /#retry-a-job-in-a-flow/],
   ['lowering maxLen', /events\.maxLen/, /skipMetasUpdate/],
-  ['setGlobalRateLimit()', /setGlobalRateLimit/, /6\.7\.0 and earlier/],
+  ['setGlobalRateLimit()', /setGlobalRateLimit/, /Before (?:BullMQ )?6\.7\.15/],
 ])('the course’s advice on %s states its side effect or limit', (_, advice, condition) => {
   const paragraphs = PARAGRAPHS.filter(({ file, text }) => file.startsWith('content') && advice.test(text));
   expect(paragraphs).not.toEqual([]);
   expect(paragraphs.filter(({ text }) => !condition.test(text))).toEqual([]);
+});
+
+test('a release of BullMQ 6 is named only as the one that fixed a bug, or as the method of a measurement', () => {
+  const RELEASE = /(?<![Bb]efore (?:BullMQ )?)\b6\.\d+\.\d+\b/;
+  const named = PARAGRAPHS.filter(({ text }) => RELEASE.test(text) && !/^We measured|^The times show/.test(text));
+  expect(named).toEqual([]);
 });

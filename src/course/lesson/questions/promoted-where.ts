@@ -13,16 +13,15 @@ export const promotedWhere: QuestionMaker = (seed) => {
   const { between, some, shuffled } = randomOf(seed);
   const [id, other] = some(2, TASK_IDS) as [string, string];
   const priority = between(0, 2) === 0 ? 0 : between(1, 4);
+  const keepsPriority: Record<string, string> =
+    priority === 0
+      ? { prioritized: 'Promoting a job doesn’t give it a priority.' }
+      : { wait: 'A job keeps its priority when you promote it.' };
   const calls: readonly (readonly [said: string, run: (send: Send) => void, feedback: Record<string, string>])[] = [
     [
       `\`job.promote()\` on \`${id}\``,
       (send) => promote(send, MAIL, id),
-      {
-        delayed: '`job.promote()` doesn’t wait for the due time.',
-        ...(priority === 0
-          ? { prioritized: 'Promoting a job doesn’t give it a priority.' }
-          : { wait: 'A job keeps its priority when you promote it by name.' }),
-      },
+      { delayed: '`job.promote()` doesn’t wait for the due time.', ...keepsPriority },
     ],
     [
       `\`job.promote()\` on \`${other}\``,
@@ -34,7 +33,7 @@ export const promotedWhere: QuestionMaker = (seed) => {
       (send) => promoteAll(send, MAIL),
       {
         delayed: '`queue.promoteJobs()` moves every delayed job, whether or not it is due.',
-        prioritized: '`queue.promoteJobs()` never reads a job’s priority.',
+        ...keepsPriority,
       },
     ],
   ];
@@ -55,6 +54,6 @@ export const promotedWhere: QuestionMaker = (seed) => {
       if (send('ZSCORE', MAIL.delayed, id) !== null) return ['delayed'];
       return [send('LPOS', MAIL.wait, id) === null ? 'prioritized' : 'wait'];
     },
-    why: '`job.promote()` moves only the job you call it on: to `prioritized` if it has a priority, and to `wait` otherwise. `queue.promoteJobs()` moves every delayed job to `wait`, ignoring priorities.',
+    why: '`job.promote()` moves only the job you call it on, and `queue.promoteJobs()` moves every delayed job, due or not. A promoted job goes to `prioritized` if it has a priority, and to `wait` otherwise.',
   };
 };

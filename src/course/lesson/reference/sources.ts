@@ -1,3 +1,5 @@
+import { bullmqVersion } from '../code/bullmq-lua.ts';
+
 /** Something a lesson rests on: a manual page, source code, a standard, a paper. */
 export interface Source {
   readonly title: string;
@@ -131,7 +133,7 @@ export const SOURCES = {
   'bullmq-backoffs': {
     title: 'BullMQ’s backoff strategies',
     from: 'BullMQ repository, src/classes/backoffs.ts',
-    url: 'https://github.com/taskforcesh/bullmq/blob/v6.7.0/src/classes/backoffs.ts',
+    url: `https://github.com/taskforcesh/bullmq/blob/v${bullmqVersion()}/src/classes/backoffs.ts`,
   },
   'bullmq-architecture': {
     title: 'Architecture',
@@ -156,7 +158,7 @@ export const SOURCES = {
   'bullmq-scripts': {
     title: 'BullMQ’s Lua scripts',
     from: 'BullMQ repository, src/commands',
-    url: 'https://github.com/taskforcesh/bullmq/tree/v6.7.0/src/commands',
+    url: `https://github.com/taskforcesh/bullmq/tree/v${bullmqVersion()}/src/commands`,
   },
   'bullmq-repeat-strategies': {
     title: 'Repeat strategies',
@@ -171,7 +173,7 @@ export const SOURCES = {
   'bullmq-job-scheduler': {
     title: 'BullMQ’s JobScheduler',
     from: 'BullMQ repository, src/classes/job-scheduler.ts',
-    url: 'https://github.com/taskforcesh/bullmq/blob/v6.7.0/src/classes/job-scheduler.ts',
+    url: `https://github.com/taskforcesh/bullmq/blob/v${bullmqVersion()}/src/classes/job-scheduler.ts`,
   },
   'bullmq-global-concurrency': {
     title: 'Global concurrency',
@@ -297,13 +299,13 @@ export const SOURCES = {
   },
   'cron-parser': {
     title: 'cron-parser',
-    from: 'cron-parser repository, version 5.10.3',
-    url: 'https://github.com/harrisiirak/cron-parser/tree/v5.10.3',
+    from: 'cron-parser repository',
+    url: 'https://github.com/harrisiirak/cron-parser',
   },
   'bullmq-worker': {
     title: 'BullMQ’s Worker',
     from: 'BullMQ repository, src/classes/worker.ts',
-    url: 'https://github.com/taskforcesh/bullmq/blob/v6.7.0/src/classes/worker.ts',
+    url: `https://github.com/taskforcesh/bullmq/blob/v${bullmqVersion()}/src/classes/worker.ts`,
   },
   echomq: {
     title: 'EchoMQ',

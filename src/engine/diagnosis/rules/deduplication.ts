@@ -53,7 +53,7 @@ function findHold(job: Job, ttl: number | undefined, now: number): { remaining: 
     return {
       remaining: Infinity,
       reason:
-        'The job no longer exists, but its deduplication key has no expiry. BullMQ 6.3.7 and later release the id on the next add, whereas older versions keep dropping jobs until you remove the key.',
+        'The job no longer exists, but its deduplication key has no expiry. BullMQ releases the id on the next add, but before 6.3.7 it keeps dropping jobs until you remove the key.',
     };
   if (job.finishedOn)
     return { remaining: Infinity, reason: 'The job has finished, but its deduplication key never expires.' };

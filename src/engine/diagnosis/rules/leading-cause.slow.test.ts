@@ -211,7 +211,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq, version }) => {
       await real.call('DEL', 'bull:mail:delayed', 'bull:mail:1');
       const [lead] = diagnose(later(await until())).diagnoses;
       expect(lead.title).toContain('may still be dropping');
-      expect(lead.evidence.join(' ')).toContain('BullMQ 6.3.7 and later release the id on the next add');
+      expect(lead.evidence.join(' ')).toContain('BullMQ releases the id on the next add');
       await add(1, { delay: MINUTE, deduplication: { id: EMAIL } });
       const isReleased = !version.startsWith('5');
       expect(await queue.getDelayedCount()).toBe(isReleased ? 1 : 0);
@@ -237,7 +237,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq, version }) => {
       ['a short throttle', throttle(30 * SECOND)],
       ['a long debounce', { delay: HOUR, deduplication: { id: EMAIL, ttl: HOUR, extend: true, replace: true } }],
     ];
-    if (version === 'newest')
+    if (version === 'latest')
       HARMLESS.push(['rescheduling', { delay: HOUR, deduplication: { id: EMAIL, reschedule: true } } as JobsOptions]);
 
     test.each(HARMLESS)('through %s raises no alarm', async (_, options) => {

@@ -95,7 +95,7 @@ export function rateLimitReached(queue: QueueFacts): Finding | undefined {
       describeCounter(queue),
       ...describeBacklog(queue),
     ],
-    fix: 'If the limit is too low, raise it with `queue.setGlobalRateLimit()` or call `queue.removeGlobalRateLimit()`. In BullMQ 6.7.0 and earlier, a worker’s own `limiter` must have the same duration. Adding workers won’t help.',
+    fix: 'If the limit is too low, raise it with `queue.setGlobalRateLimit()` or call `queue.removeGlobalRateLimit()`. Before BullMQ 6.7.15, a worker’s own `limiter` must have the same duration. Adding workers won’t help.',
     lesson: LESSONS.rateLimit,
   };
 }

@@ -112,7 +112,7 @@ export const DELAYED_JOBS = {
       'At the front of `wait`, where it is skipped until tomorrow.':
         'A promoted job doesn’t go to the front, and its old due time no longer matters. It only has to wait its turn.',
       'At the back of `wait`, because it has lost its priority.':
-        '`job.promote()` keeps a job’s priority. It is `queue.promoteJobs()` that sends every job to `wait`.',
+        '`job.promote()` keeps a job’s priority, so only a job without one goes to `wait`.',
     },
   }),
 };

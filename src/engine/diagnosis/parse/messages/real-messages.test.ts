@@ -73,7 +73,8 @@ test('recognises invalid options', async () => {
   );
   await expectError('worker-option', () => (worker.concurrency = 0));
   await expectError('processor-missing', () => worker.run());
-  for (const jobId of ['42', 'a:b', '0']) await expectError('job-id', () => queue.add('send', {}, { jobId }));
+  for (const jobId of ['42', 'a:b', '0', 'failed', 'de:42:pay'])
+    await expectError('job-id', () => queue.add('send', {}, { jobId }));
   for (const priority of [1.5, 2 ** 22]) await expectError('priority', () => queue.add('send', {}, { priority }));
   await expectError('jitter', () => queue.add('send', {}, { backoff: { type: 'fixed', jitter: 2 } }));
   await expectError('job-too-large', () => queue.add('send', {}, { sizeLimit: 1 }));
@@ -157,8 +158,11 @@ test('recognises refusals from the server and from ioredis', async () => {
   client.options.commandTimeout = 1;
   await expectError('reply-timeout', () => client.bzpopmin('empty', 0.1));
   delete client.options.commandTimeout;
-  await client.subscribe('news');
-  await expectError('subscriber-mode', () => client.get('a'));
+  // RESP3, which is the default from ioredis 6, lets a subscriber send any command.
+  const subscriber = client.duplicate({ protocol: 2 });
+  await subscriber.subscribe('news');
+  await expectError('subscriber-mode', () => subscriber.get('a'));
+  subscriber.disconnect();
   client.disconnect();
   await expect.poll(() => client.status, { timeout: 10_000 }).toBe('end');
   await expectError('closed', () => client.ping());
