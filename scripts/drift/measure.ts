@@ -5,8 +5,6 @@ import type { Drift } from './compare.ts';
 
 /** What a copy of the project does without; its packages are reached by links. */
 const LEFT_OUT = new Set(['.astro', '.git', 'dist', 'node_modules', 'test-results']);
-/** Compares the addresses of BullMQ's sources with the installed version, which is no fact about it. */
-const NO_FACT = 'src/course/lesson/reference/sources.test.ts';
 
 /**
  * Runs every test that reaches bullmq, in a copy of the project that has another version of it.
@@ -23,7 +21,7 @@ export function driftOfFacts(folder: string, bullmq: string): Drift[] {
     /['"](?:node_modules\/)?bullmq['"/]/.test(readFileSync(file, 'utf8')),
   );
   const report = join(folder, 'report.json');
-  const args = ['related', ...reaching, '--run', `--exclude=${NO_FACT}`, '--reporter=json', `--outputFile=${report}`];
+  const args = ['related', ...reaching, '--run', '--reporter=json', `--outputFile=${report}`];
   const { stderr } = spawnSync(
     process.execPath,
     ['scripts/build/vite.mjs', 'node_modules/vitest/vitest.mjs', ...args],

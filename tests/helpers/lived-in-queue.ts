@@ -1,17 +1,15 @@
 /** A queue on real Redis that looks as if it has been in production for a while, for testing advice. */
-import * as pinned from 'bullmq';
+import * as latest from 'bullmq';
 import * as five from 'bullmq-5';
-import * as newest from 'bullmq-newest';
 import { Redis } from 'ioredis';
 import type { Status } from '#engine/redis/protocol/reply.ts';
 import { RealRedis } from './real-redis.ts';
 
-export type BullMQ = typeof pinned;
+export type BullMQ = typeof latest;
 
 export const BULLMQ_VERSIONS: readonly { readonly version: string; readonly bullmq: BullMQ }[] = [
-  { version: 'pinned', bullmq: pinned },
+  { version: 'latest', bullmq: latest },
   { version: '5.81.6', bullmq: five as unknown as BullMQ },
-  { version: 'newest', bullmq: newest as unknown as BullMQ },
 ];
 
 const HOUR = 3_600_000;
@@ -45,9 +43,9 @@ export class LivedInQueue {
   readonly bullmq: BullMQ;
   readonly redis: Redis;
   readonly options: { readonly connection: { readonly path: string } };
-  readonly queue: pinned.Queue;
-  readonly neighbour: pinned.Queue;
-  readonly #workers: pinned.Worker[] = [];
+  readonly queue: latest.Queue;
+  readonly neighbour: latest.Queue;
+  readonly #workers: latest.Worker[] = [];
   #dump: string[][] = [];
 
   static async start(bullmq: BullMQ): Promise<LivedInQueue> {
@@ -80,16 +78,16 @@ export class LivedInQueue {
   }
 
   /** Starts a worker on `mail`. Without a handler, it only takes a job when asked. */
-  startWorker(handler: pinned.Processor | null = null, options: Partial<pinned.WorkerOptions> = {}): pinned.Worker {
+  startWorker(handler: latest.Processor | null = null, options: Partial<latest.WorkerOptions> = {}): latest.Worker {
     const worker = new this.bullmq.Worker('mail', handler, { ...this.options, skipStalledCheck: true, ...options });
     this.#workers.push(worker);
     return worker;
   }
 
   /** Runs every job that is ready, and returns the jobs that reached the handler, in order. */
-  async runReadyJobs(handler?: (job: pinned.Job) => unknown): Promise<pinned.Job[]> {
-    const started: pinned.Job[] = [];
-    const processor = async (job: pinned.Job) => started.push(job) && handler?.(job);
+  async runReadyJobs(handler?: (job: latest.Job) => unknown): Promise<latest.Job[]> {
+    const started: latest.Job[] = [];
+    const processor = async (job: latest.Job) => started.push(job) && handler?.(job);
     const worker = this.startWorker(processor, { autorun: false });
     const take = () => worker.getNextJob('token', { block: false });
     for (let job = await take(); job; job = await take()) await worker.processJob(job, 'token', () => false);
@@ -117,7 +115,7 @@ export class LivedInQueue {
   async #fill(): Promise<void> {
     const { queue } = this;
     const worker = this.startWorker(null, { lockDuration: HOUR });
-    const add = (state: keyof typeof COUNTS, options: (n: number) => pinned.JobsOptions = () => ({})) =>
+    const add = (state: keyof typeof COUNTS, options: (n: number) => latest.JobsOptions = () => ({})) =>
       queue.addBulk(
         Array.from({ length: COUNTS[state] }, (_, n) => ({
           name: state,
@@ -164,7 +162,7 @@ export class LivedInQueue {
   }
 
   async #addFailedFlows(
-    take: (count: number) => Promise<pinned.Job[]>,
+    take: (count: number) => Promise<latest.Job[]>,
     fail: (count: number) => Promise<unknown>,
   ): Promise<void> {
     const flows = new this.bullmq.FlowProducer(this.options);
@@ -185,7 +183,7 @@ export class LivedInQueue {
   }
 }
 
-const step = (jobId: string, opts: pinned.JobsOptions, ...children: pinned.FlowJob[]): pinned.FlowJob => ({
+const step = (jobId: string, opts: latest.JobsOptions, ...children: latest.FlowJob[]): latest.FlowJob => ({
   name: jobId,
   queueName: 'mail',
   opts: { jobId, ...opts },

@@ -196,7 +196,7 @@ describe('the clock', () => {
     expect(await both.call('EXISTS', MAIL.marker)).toBe(0);
   });
 
-  test('promoteJobs forgets priorities, promote honours them, and a second promote finds nothing', async () => {
+  test('promote and promoteJobs honour priorities, and a second promote finds nothing', async () => {
     for (const id of ['one', 'two', 'three']) await addDue(id, DUE, 1);
     await both.must('promote', 'two');
     expect(await scored(MAIL.prioritized)).toEqual([['two', 2 ** 32 + 1]]);
@@ -205,7 +205,7 @@ describe('the clock', () => {
       code: -3,
     });
     await both.must('promoteJobs');
-    expect(await waiting()).toEqual(['one', 'three']);
+    expect((await scored(MAIL.prioritized)).map(([id]) => id)).toEqual(['two', 'one', 'three']);
   });
 
   test('a script is atomic, not a transaction: a sweep that fails half-way loses jobs', async () => {
@@ -458,6 +458,10 @@ test('getState-8, which servers before 6.0.6 get, says the same of every state a
 describe('refusals', () => {
   test.each([
     [{ jobId: 'a:b' }, 'Custom Id cannot contain :'],
+    ...['failed', 'priority', 'de:42:pay', 'repeat:a:b'].map((jobId) => [
+      { jobId },
+      `Custom Id cannot be a reserved name: ${jobId}`,
+    ]),
     [{ jobId: '12' }, 'Custom Id cannot be integers'],
     [{ jobId: '-7' }, 'Custom Id cannot be integers'],
     [{ jobId: '0' }, "JobId cannot be '0' or start with '0:'"],

@@ -1,4 +1,5 @@
 import { normalizeBackoff, type Backoff } from './backoff.ts';
+import { MAIL } from './keys.ts';
 import type { Packable } from './pack.ts';
 import { MAX_PRIORITY } from './scores.ts';
 
@@ -20,6 +21,10 @@ export interface JobOptions {
   readonly backoff?: Backoff | number;
 }
 
+/** Whether the job's hash could be one of the queue's own keys. A scheduler's run has an id of the last form. */
+const isReserved = (id: string): boolean =>
+  Object.hasOwn(MAIL, id) || /^(?:priority$|(?:metrics|de|dn):|repeat:(?![^:]*:\d{13}$))/.test(id);
+
 /** bullmq's refusals, before a script is asked (`Queue.add`, `Job.validateOptions`). @throws {Error} with its texts */
 export function checkJobOptions({ jobId, priority, backoff }: JobOptions): void {
   if (jobId === '0' || jobId?.startsWith('0:')) throw new Error("JobId cannot be '0' or start with '0:'");
@@ -28,6 +33,7 @@ export function checkJobOptions({ jobId, priority, backoff }: JobOptions): void 
     const parts = jobId.split(':').length;
     // Ids of repeated jobs have three parts.
     if (parts !== 1 && parts !== 3) throw new Error('Custom Id cannot contain :');
+    if (isReserved(jobId)) throw new Error(`Custom Id cannot be a reserved name: ${jobId}`);
   }
   if (priority) {
     if (!Number.isInteger(priority)) throw new Error('Priority should not be float');

@@ -6,7 +6,8 @@ import { describeNextDue, phasesOf, reachedDueTime } from './due.ts';
 import { activePeriod } from './layout.ts';
 
 test.each([
-  ['await add({ delay: 2000 }); await sleep(8000); work();', ['delayed 2 s', 'overdue 6 s'], true],
+  // Connecting takes a few ms, which would count towards the first job's delay.
+  ['await sleep(50); await add({ delay: 2000 }); await sleep(8000); work();', ['delayed 2 s', 'overdue 6 s'], true],
   ['await add({ delay: 2000 }); work();', ['delayed 2 s'], true],
   ['const job = await add({ delay: 9000 }); await sleep(4000); await job.promote();', ['delayed 4 s'], false],
 ])('splits a delay at its due time: %s', async (source, expected, hasMark) => {

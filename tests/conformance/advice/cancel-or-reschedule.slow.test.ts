@@ -10,7 +10,7 @@ import { BULLMQ_VERSIONS, LivedInQueue } from '../../helpers/lived-in-queue.ts';
 const HOUR = 3_600_000;
 
 const require = createRequire(import.meta.url);
-const PACKAGES = { pinned: 'bullmq', '5.81.6': 'bullmq-5', newest: 'bullmq-newest' };
+const PACKAGES = { latest: 'bullmq', '5.81.6': 'bullmq-5' };
 
 /** A handler whose first attempt reports progress, works until it is aborted, and then does what the job's name says. */
 const handlerSource = (version: string) => `

@@ -1,7 +1,6 @@
 /** The recommended connection options, through a link that breaks. */
-import { runSource } from '#engine/runtime/testing/run-source.ts';
 import { Worker } from 'bullmq';
-import { Redis as Redis6 } from 'ioredis-6';
+import { Redis as Redis5 } from 'ioredis-5';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test, vi } from 'vitest';
@@ -107,26 +106,16 @@ describe.concurrent('socketTimeout after one dropped connection', () => {
     return timeouts;
   }
 
-  test('fires on a healthy server with ioredis 5.11.1', async ({ onTestFinished }) => {
-    const timeouts = await dropConnection((options) => options, onTestFinished);
-    await vi.waitFor(() => expect(timeouts.length).toBeGreaterThan(0), { timeout: 40_000 });
+  test('fires on a healthy server with ioredis 5, again and again', async ({ onTestFinished }) => {
+    const timeouts = await dropConnection((options) => new Redis5(options).on('error', () => {}), onTestFinished);
+    await vi.waitFor(() => expect(timeouts.length).toBeGreaterThan(2), { timeout: 40_000 });
   });
 
   test('does not fire on ioredis 6', async ({ onTestFinished }) => {
-    const timeouts = await dropConnection((options) => new Redis6(options).on('error', () => {}), onTestFinished);
+    const timeouts = await dropConnection((options) => options, onTestFinished);
     await sleep(2 * socketTimeout);
     expect(timeouts).toEqual([]);
   });
-});
-
-test('on ioredis 5.11.1, the socket timeouts then keep coming', async () => {
-  const { printed } = await runSource(
-    `import { Worker } from 'bullmq';
-    const worker = new Worker('mail', async () => {}, { connection: { socketTimeout: 30_000 } });
-    worker.on('error', (error) => console.log(error.message));`,
-    { duration: 300_000, faults: [{ kind: 'disconnect', process: 'app.js', at: 2000, ms: 10 }] },
-  );
-  expect(printed.filter((line) => line.startsWith('Socket timeout')).length).toBeGreaterThan(5);
 });
 
 test('the recipe leaves socketTimeout off, because it must work on ioredis 5', () => {

@@ -85,7 +85,7 @@ function openBullMQ(bullmq, name = 'mail') {
   // Version 6 reports each job that it takes from a BullMQ 4 entry.
   worker.on('error', ({ message }) => expect.soft(message).toContain('Legacy repeatable job metadata'));
   workers.push(async () => {
-    // Unlike the pinned version, BullMQ 4 needs to be given the set of jobs in progress.
+    // Unlike later versions, BullMQ 4 needs to be given the set of jobs in progress.
     for (let job = await takeJob(worker); job; job = await takeJob(worker))
       await worker.processJob(job, 'token', () => false, new Set());
   });

@@ -192,7 +192,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
       expect(await app.changesFrom(() => queue.drain())).toEqual({
         ...everyJob('wait', 'wait → gone'),
         ...everyJob('prioritized', 'prioritized → gone'),
-        ...(version !== 'newest' && mistakes),
+        ...(version !== 'latest' && mistakes),
       });
       expect(await app.changesFrom(() => queue.drain(true))).toMatchObject(everyJob('delayed', 'delayed → gone'));
     });
@@ -260,9 +260,9 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
       expect(await app.changesFrom(() => queue.promoteJobs())).toMatchObject({ [`mail:${run}`]: 'delayed → wait' });
     });
 
-    test('promoteJobs() keeps priorities only in the newest version', async () => {
+    test('promoteJobs() keeps priorities except on BullMQ 5', async () => {
       expect(await app.changesFrom(() => queue.promoteJobs())).toMatchObject(
-        everyJob('delayed', (n) => (version === 'newest' && n % 3 > 0 ? 'delayed → prioritized' : 'delayed → wait')),
+        everyJob('delayed', (n) => (version === 'latest' && n % 3 > 0 ? 'delayed → prioritized' : 'delayed → wait')),
       );
     });
 
@@ -274,9 +274,9 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
       expect((await queue.getJob('failed-1')).attemptsMade).toBe(0);
     });
 
-    test('retryJobs() retries every stored failure, and only the newest version keeps priorities', async () => {
+    test('retryJobs() retries every stored failure, and keeps priorities except on BullMQ 5', async () => {
       expect(await app.changesFrom(() => queue.retryJobs())).toMatchObject({
-        ...everyJob('failed', (n) => (version === 'newest' && n % 2 > 0 ? 'failed → prioritized' : 'failed → wait')),
+        ...everyJob('failed', (n) => (version === 'latest' && n % 2 > 0 ? 'failed → prioritized' : 'failed → wait')),
         ...each(FAILED_IN_FLOWS, 'failed → wait'),
       });
     });
@@ -473,7 +473,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
     expect(await app.changesFrom(operation)).toEqual(expected);
   });
 
-  test('a worker’s limiter overrides the duration of a global rate limit, except on the newest BullMQ', async () => {
+  test('a worker’s limiter overrides the duration of a global rate limit only on BullMQ 5', async () => {
     await queue.setGlobalRateLimit(120, 60_000);
     const windowWith = async (limiter) => {
       await queue.removeRateLimitKey();
@@ -481,7 +481,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
       return redis.pttl('bull:mail:limiter');
     };
     const mismatched = await windowWith({ max: 2, duration: 1000 });
-    if (version === 'newest') expect(mismatched).toBeGreaterThan(30_000);
+    if (version === 'latest') expect(mismatched).toBeGreaterThan(30_000);
     else expect(mismatched).toBeLessThanOrEqual(1000);
     expect(await windowWith({ max: 120, duration: 60_000 })).toBeGreaterThan(30_000);
     expect(await windowWith(undefined)).toBeGreaterThan(30_000);

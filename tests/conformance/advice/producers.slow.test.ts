@@ -170,15 +170,22 @@ describe('commandTimeout', () => {
   });
 });
 
-test.each(['before the workers connect', 'while they are idle'])(
-  'only a first close(true) returns if Redis goes down %s',
-  async (when) => {
+test.each([
+  ['before the workers connect', 'bullmq', 'hung,closed,hung'],
+  ['while they are busy', 'bullmq', 'hung,closed,hung'],
+  ['while they are idle', 'bullmq', 'closed,closed,closed'],
+  // This version brings ioredis 5.
+  ['while they are idle', 'bullmq-5', 'hung,closed,hung'],
+])(
+  'if Redis goes down %s, close(), close(true) and a second close(true) from %s are %s',
+  async (when, bullmq, outcome) => {
     // A process of its own, because a hung close() can't be cleaned up. Its proxy refuses connections once it closes.
     const source = `
       import { once } from 'node:events';
       import { connect, createServer } from 'node:net';
       import { setTimeout as sleep } from 'node:timers/promises';
-      import { Worker } from 'bullmq';
+      import { Queue, Worker } from '${bullmq}';
+      const { promise: outage, resolve: stop } = Promise.withResolvers();
       const sockets = [];
       const proxy = createServer((client) => {
         sockets.push(client.on('error', () => {}));
@@ -186,17 +193,20 @@ test.each(['before the workers connect', 'while they are idle'])(
       });
       await once(proxy.listen(0, '127.0.0.1'), 'listening');
       const connection = { host: '127.0.0.1', port: proxy.address().port };
-      const workers = [0, 1, 2].map((n) => new Worker('idle-' + n, async () => {}, { connection }).on('error', () => {}));
-      if (${when === 'while they are idle'}) await Promise.all(workers.map((worker) => once(worker, 'drained')));
+      const workers = [0, 1, 2].map((n) => new Worker('q' + process.pid + n, () => outage, { connection }).on('error', () => {}));
+      if (${when !== 'before the workers connect'}) await Promise.all(workers.map((worker) => once(worker, 'drained')));
+      if (${when === 'while they are busy'}) {
+        for (const { name } of workers) new Queue(name, { connection: { port: Number(process.env.REDIS_PORT) } }).add('a', {});
+        await Promise.all(workers.map((worker) => once(worker, 'active')));
+      }
       proxy.close();
       for (const socket of sockets) socket.destroy();
+      stop();
       await sleep(500);
       workers[2].close();
       const calls = [workers[0].close(), workers[1].close(true), workers[2].close(true)];
       console.log(String(await Promise.all(calls.map((call) => Promise.race([call.then(() => 'closed'), sleep(3000, 'hung')])))));
       process.exit();`;
-    expect((await runProgram(source, link.address.port)).stdout).toBe('hung,closed,hung\n');
-    // Later releases can return, so the note names the one that this test runs.
-    expect(ADVICE_TEXT.get('note close-hangs')).toContain('In BullMQ 6.7.0');
+    expect((await runProgram(source, link.address.port)).stdout).toBe(`${outcome}\n`);
   },
 );

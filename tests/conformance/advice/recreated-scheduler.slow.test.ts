@@ -59,7 +59,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
     });
 
     test.for([false, true])(
-      'stops if drain(%s) finds its run behind other jobs, until it is recreated, except in the newest version',
+      'survives drain(%s) finding its run behind other jobs, except on BullMQ 5, where it must be recreated',
       async (includesDelayed, { shop, runUntil }) => {
         await add(shop);
         await runUntil(2.5);
@@ -69,7 +69,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
         shop.onStart = ({ name }) => started.push(name) && steps[name]?.();
         await shop.queue.addBulk(['first', 'second', 'third'].map((name) => ({ name, data: {} })));
         await shop.untilIdle();
-        if (version === 'newest') {
+        if (version === 'latest') {
           expect(started).toEqual(['first', 'second', TEMPLATE.name]);
           expect(await runUntil(10)).toEqual(ON_TIME);
           return;

@@ -38,7 +38,7 @@ test('promote is promote-9, wherever the job stands', async () => {
   expect(new Set(outcomes)).toEqual(new Set([true, false]));
 });
 
-test('promoteAll is what promoteJobs does by moveJobsToWait-8', async () => {
+test('promoteAll is what promoteJobs does by moveJobsToWait-10', async () => {
   const moved = await tryOnQueues(both, fc.constant(undefined), async () => ({
     step: promoteAll,
     script: () => both.must('promoteJobs'),

@@ -48,22 +48,29 @@ export function promote(send: Send, keys: QueueKeys, id: string): ReadyJob | und
 }
 
 /**
- * Moves all delayed jobs to `wait`, whatever their time and their priority, as bullmq's `promoteJobs` does by running
- * `moveJobsToWait-8` until nothing is left. No hash is read or written.
+ * Promotes every delayed job, due or not, as BullMQ's `promoteJobs` does by running `moveJobsToWait-10` until none is
+ * left. Unlike the other promotions, it leaves each job's `delay` field as it is.
  * @returns the jobs' ids, earliest first
  */
 export function promoteAll(send: Send, keys: QueueKeys): string[] {
-  const jobs = readDelayed(send, keys, Number.MAX_VALUE);
-  if (jobs.length > 0) {
-    send('ZREM', keys.delayed, ...jobs);
-    send('LPUSH', keys.wait, ...jobs);
+  const ids = readDelayed(send, keys, Number.MAX_VALUE);
+  const plain: string[] = [];
+  for (const id of ids) {
+    const tier = readTier(send, keys, id);
+    if (tier === 0) plain.push(id);
+    else enqueue(send, keys, { id, tier });
   }
-  return jobs.length < MAX_PROMOTED ? jobs : [...jobs, ...promoteAll(send, keys)];
+  if (ids.length > 0) send('ZREM', keys.delayed, ...ids);
+  if (plain.length > 0) send('LPUSH', keys.wait, ...plain);
+  return ids.length < MAX_PROMOTED ? ids : [...ids, ...promoteAll(send, keys)];
 }
+
+const readTier = (send: Send, keys: QueueKeys, id: string): number =>
+  Number(send('HGET', jobKey(keys, id), 'priority'));
 
 /** The hash says where the job goes (`priority`), and that it is delayed no more (`delay`). */
 function putToWork(send: Send, keys: QueueKeys, id: string): ReadyJob {
-  const tier = Number(send('HGET', jobKey(keys, id), 'priority'));
+  const tier = readTier(send, keys, id);
   enqueue(send, keys, { id, tier });
   send('HSET', jobKey(keys, id), 'delay', 0);
   return { id, tier };

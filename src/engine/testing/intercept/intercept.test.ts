@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { Queue, Worker } from 'bullmq';
-import { Redis as Redis5 } from 'ioredis';
-import { Redis as Redis6 } from 'ioredis-6';
+import { Redis as Redis6 } from 'ioredis';
+import { Redis as Redis5 } from 'ioredis-5';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { createRedis } from '../create-redis.ts';
 
@@ -104,7 +104,7 @@ test('retries on the fake clock for an application that only has a URL', async (
 test('makes the first connection of ioredis 5 in a process without a turn of the event loop', () => {
   const source = `
     import { createRedis } from './src/engine/testing/index.ts';
-    import { Redis } from 'ioredis';
+    import { Redis } from 'ioredis-5';
     createRedis().intercept('${URL}');
     const client = new Redis('${URL}');
     setImmediate(() => {
