@@ -8,7 +8,7 @@ import { diagnoseText } from '#engine/diagnosis/testing/diagnose-text.ts';
 import { FaultyLink } from '../../helpers/faulty-link.ts';
 import { BULLMQ_VERSIONS, LivedInQueue } from '../../helpers/lived-in-queue.ts';
 import { runProgram } from '../../helpers/run-program.ts';
-import { ADVICE_TEXT, loadCode } from './advice-text.ts';
+import { loadCode } from './advice-text.ts';
 import { closeAfterTest } from './mixed-queue.ts';
 
 let app: LivedInQueue, link: FaultyLink;
