@@ -1,6 +1,6 @@
 /** The recommended connection options, through a link that breaks. */
 import { Worker } from 'bullmq';
-import { Redis as Redis5 } from 'ioredis-5';
+import { Worker as Worker5 } from 'bullmq-5';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test, vi } from 'vitest';
@@ -92,27 +92,28 @@ describe.concurrent.each(BULLMQ_VERSIONS)('an idle worker on BullMQ $version', (
 });
 
 describe.concurrent('socketTimeout after one dropped connection', () => {
-  const socketTimeout = 3000;
+  // Just over the 5 seconds for which an idle worker blocks.
+  const socketTimeout = 6000;
 
-  async function dropConnection(createConnection, onTestFinished) {
+  async function dropConnection(WorkerClass, onTestFinished) {
     const { server, options } = await startLinkedServer(onTestFinished);
-    const connection = createConnection({ ...options.worker, socketTimeout, maxRetriesPerRequest: null });
+    const connection = { ...options.worker, socketTimeout };
     const timeouts = [];
-    const worker = new Worker('mail', async () => {}, { connection, drainDelay: 1 });
+    const worker = new WorkerClass('mail', async () => {}, { connection });
     worker.on('error', ({ message }) => message.includes('Socket timeout') && timeouts.push(message));
-    onTestFinished(() => worker.close(true).then(() => connection.disconnect?.()));
+    onTestFinished(() => worker.close(true));
     await until(async () => String(await server.call('INFO', 'clients')).includes('blocked_clients:1'));
     await server.call('CLIENT', 'KILL', 'TYPE', 'normal');
     return timeouts;
   }
 
-  test('fires on a healthy server with ioredis 5, again and again', async ({ onTestFinished }) => {
-    const timeouts = await dropConnection((options) => new Redis5(options).on('error', () => {}), onTestFinished);
-    await vi.waitFor(() => expect(timeouts.length).toBeGreaterThan(2), { timeout: 40_000 });
+  test('keeps firing on a healthy server with BullMQ 5, which uses ioredis 5', async ({ onTestFinished }) => {
+    const timeouts = await dropConnection(Worker5, onTestFinished);
+    await vi.waitFor(() => expect(timeouts.length).toBeGreaterThan(3), { timeout: 40_000 });
   });
 
   test('does not fire on ioredis 6', async ({ onTestFinished }) => {
-    const timeouts = await dropConnection((options) => options, onTestFinished);
+    const timeouts = await dropConnection(Worker, onTestFinished);
     await sleep(2 * socketTimeout);
     expect(timeouts).toEqual([]);
   });

@@ -299,7 +299,7 @@ const SCHEDULERS: readonly Advice[] = [
     title: 'drain() and clean() leave a schedule running if its run is delayed',
     says: {
       'note schedule-wont-go-away': '`drain()` and `clean()` don’t remove it',
-      'note zrem-kills-schedule': '`drain()` spares a delayed run',
+      'note zrem-kills-schedule': '`drain()` spares it too',
     },
     follow: () => app.queue.drain(true).then(() => cleanInBatches(0, 'delayed')),
     outcome: { plain: [], flow: [] },

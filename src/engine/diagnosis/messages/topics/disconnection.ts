@@ -30,7 +30,7 @@ export const DISCONNECTION = {
     isGeneric: true,
     title: 'The client stopped waiting for a reply.',
     cause:
-      'The server was slow or unreachable, or the timeout expired while an idle worker was waiting for a job. Before ioredis 6, `socketTimeout` also fires repeatedly on a healthy server after one dropped connection.',
+      'The server was slow or unreachable, or the timeout expired while an idle worker was waiting for a job. Before ioredis 6, `socketTimeout` can also fire repeatedly on a healthy server after one dropped connection.',
     fix: 'Check the network and `SLOWLOG GET`. In BullMQ, keep a worker’s `commandTimeout` and `socketTimeout` above both 10 seconds and its `drainDelay`. Only use `socketTimeout` with ioredis 6 or later.',
     lesson: '/field-notes/command-timed-out/',
   },
