@@ -186,7 +186,7 @@ export class Queue {
     this.runner.run('promote', [this.keys[''], jobId], { jobId });
   }
 
-  /** Moves every delayed job to the wait list, whatever its time and its priority. */
+  /** Promotes every delayed job, due or not. */
   promoteJobs(): void {
     while (this.runner.run('moveJobsToWait', [MAX_PROMOTED, Number.MAX_VALUE, 'delayed']) === 1);
   }

@@ -11,7 +11,7 @@ export interface Tour {
 }
 
 /** The end of any script, however many stops its tour has. */
-export const END: Place = [99, 0, 0];
+const END: Place = [99, 0, 0];
 
 export function placeOf({ run, stops }: Tour, position: number): Place {
   if (position >= run.trace.steps.length) return END;
