@@ -1,4 +1,4 @@
-import { RELEASE } from '../incidents/express-parcels/index.ts';
+import { readFileSync } from 'node:fs';
 
 type Edit = readonly [before: string, after: string];
 
@@ -21,6 +21,9 @@ const storeKey = (seconds: number): Edit[] => [
   beforePaying(`await redis.set(job.data.refundId, randomUUID(), 'EX', ${seconds}, 'NX');`),
   key('await redis.get(job.data.refundId)'),
 ];
+// The browser tests import this file without Vite, so it can't take the starter from the incident.
+const DISPATCH = readFileSync(new URL('../incidents/express-parcels/dispatch.js', import.meta.url), 'utf8');
+const RELEASE = /const held = .*\.exec\(\);/s.exec(DISPATCH)![0];
 const release = (code: string): Edit => [RELEASE, code];
 const pushThen = (code: string): string => `const jobs = await queue.getDelayed(); ${RELEASE} ${code}`;
 const HOLD_IN_LIST: Edit = ['await queue.add(', "if (delay) await redis.rpush('held', parcel); else await queue.add("];

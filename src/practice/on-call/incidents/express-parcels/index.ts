@@ -26,7 +26,7 @@ const DEADLINE = 30 * MINUTE;
 const GRACE = 2000;
 
 /** The body of the starter's `releaseHeldParcels`. */
-export const RELEASE = /const held = .*\.exec\(\);/s.exec(starter)![0];
+const RELEASE = /const held = .*\.exec\(\);/s.exec(starter)![0];
 
 /** The old code had not put it in the wrong place. */
 const isNew = ({ readyAt }: Parcel): boolean => readyAt > START + CALLED_AT;
