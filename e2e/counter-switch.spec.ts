@@ -65,7 +65,7 @@ test.describe('in an embed', () => {
 
   test('a tap scrolls the page around the frame', async ({ page, baseURL }) => {
     const article = await articleWith(
-      `<iframe style="margin-top: 400px" width="370" height="750" src="${baseURL}/embed/counter-toggle/"></iframe>`,
+      `<iframe style="margin-top: 400px; border: 0" width="370" height="750" src="${baseURL}/embed/counter-toggle/"></iframe>`,
     );
     await page.goto(article.address).finally(article.close);
     const figure = page.frameLocator('iframe').locator('figure');
