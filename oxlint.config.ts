@@ -4,7 +4,9 @@ import { BOUNDARIES } from './scripts/lint/boundaries.ts';
 export default defineConfig({
   categories: { correctness: 'error', suspicious: 'error', perf: 'warn' },
   plugins: ['typescript', 'unicorn', 'import', 'react', 'jsx-a11y', 'oxc'],
+  jsPlugins: ['./scripts/lint/plugin.ts'],
   rules: {
+    'course/await-property': 'error',
     'react/react-in-jsx-scope': 'off',
     // It repeats `react/exhaustive-deps`.
     'react/exhaustive-effect-dependencies': 'off',
