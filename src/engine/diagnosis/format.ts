@@ -1,8 +1,9 @@
 /** Formats times, sizes and names for sentences and listings. */
-import { formatDuration, MINUTE } from '#lib/time.ts';
+import { formatDuration, MINUTE, SECOND } from '#lib/time.ts';
 import { list, quantity } from '#lib/words.ts';
 import { quote, toPlainText, toText } from '#engine/redis/index.ts';
 import { parseJson } from './facts/model/job-fields.ts';
+import type { Wait } from './facts/types.ts';
 
 const MAX_NAME_LENGTH = 120;
 const MAX_LISTED = 3;
@@ -112,4 +113,15 @@ export function names(jobs: readonly { readonly id: string }[]): string {
 /** Like {@link names}, for a sample of jobs whose size means nothing. */
 export function examples(jobs: readonly { readonly id: string }[]): string {
   return listJobs([...new Set(jobs.map(({ id }) => id))].slice(0, MAX_LISTED));
+}
+
+/** Whether a wait is known to within a second. */
+export const isExactWait = ({ least, most }: Wait): boolean => most - least < SECOND;
+
+/** `12 s`, or for a wait that isn’t known, `at least 12 s (and up to 2 min)` with whichever bounds say anything. */
+export function formatWait(wait: Wait): string {
+  const { least, most } = wait;
+  if (isExactWait(wait)) return duration(least);
+  if (most === Infinity) return `at least ${duration(least)}`;
+  return least < SECOND ? `up to ${duration(most)}` : `at least ${duration(least)} (and up to ${duration(most)})`;
 }

@@ -57,4 +57,4 @@ export {
   snapshotKey,
 } from './snapshot/command.ts';
 export type { Snapshot } from './snapshot/schema.ts';
-export { asCode, formatLocalTime, formatUtc, fromNow, jobName, memberName } from './format.ts';
+export { asCode, duration, formatLocalTime, formatUtc, fromNow, isExactWait, jobName, memberName } from './format.ts';

@@ -1,12 +1,11 @@
 /** Works out what a queue has been doing from a snapshot’s sample of events. */
 import { cumsum, max, mean, min } from 'd3-array';
-import { toBytes } from '#engine/redis/index.ts';
 import { MINUTE } from '#lib/time.ts';
 import type { Snapshot, SnapshotJob } from '../snapshot/schema.ts';
 import { countEvents, decodeEvents, filterEvents, FINISHES, STARTS, type QueueEvent } from './events.ts';
 import { dueTime, latest, readyJobs } from './jobs.ts';
-import type { Activity, Job, QueueFacts, Start } from './types.ts';
-import { findLongestWaits } from './waits.ts';
+import type { Activity, Job, QueueFacts, Start, Wait } from './types.ts';
+import { findLongestWaits, readLateStart } from './waits.ts';
 
 export function deriveActivity(snapshot: Snapshot, queue: QueueFacts, toJob: (job: SnapshotJob) => Job): Activity {
   const { now, keys } = queue;
@@ -25,6 +24,7 @@ export function deriveActivity(snapshot: Snapshot, queue: QueueFacts, toJob: (jo
   const due = keys.delayed.jobs.filter((job) => dueTime(job) >= 0 && dueTime(job) <= now);
   const readyTimes = [...ready, ...due].map(({ readyAt = now }) => readyAt);
   const longestWait = now - Math.min(now, ...readyTimes);
+  const longestOf = (bound: keyof Wait): number => max([...ready, ...due], ({ wait }) => wait?.[bound]) ?? 0;
   const runnableSince = Math.min(
     now,
     ...ready.map((job) => queuedBy(job, events) ?? now),
@@ -40,15 +40,11 @@ export function deriveActivity(snapshot: Snapshot, queue: QueueFacts, toJob: (jo
     waits: waits?.count
       ? {
           ...waits,
-          plain: waits.plain && { ...waits.plain, id: toBytes(waits.plain.id) },
+          plain: waits.plain && readLateStart(waits.plain, snapshot),
           other: waits.other && { ...waits.other, job: toJob(waits.other.job) },
         }
       : findLongestWaits(starts, events),
-    lateStarts: (snapshot.lateStarts ?? []).map(({ id, runBefore, ...start }) => ({
-      ...start,
-      id: toBytes(id),
-      runBefore: runBefore && { ...runBefore, id: toBytes(runBefore.id) },
-    })),
+    lateStarts: (snapshot.lateStarts ?? []).map((start) => readLateStart(start, snapshot)),
     lastStart,
     lastFinish,
     outcomes: outcomesOf(starts, keys.delayed.jobs, hasAllOutcomes ? history : undefined),
@@ -61,6 +57,7 @@ export function deriveActivity(snapshot: Snapshot, queue: QueueFacts, toJob: (jo
     deduplicated: deduplicated && { ...deduplicated, job: toJob(deduplicated.job) },
     priorities: snapshot.priorities.map((tier) => ({ ...tier, job: toJob(tier.job) })),
     longestWait,
+    knownWait: { least: longestOf('least'), most: longestOf('most') },
     runnableSince,
     stuckFor: now - latest([runnableSince, lastStart, lastFinish, events.resumed]),
     hasMarker: snapshot.hasMarker,
@@ -73,7 +70,7 @@ export function deriveActivity(snapshot: Snapshot, queue: QueueFacts, toJob: (jo
 }
 
 /** The latest time at which a job can have entered its key. Bull has no events, so its times are estimates. */
-export function queuedBy(job: Omit<Job, 'score'>, events: Snapshot['events']): number | undefined {
+function queuedBy(job: Omit<Job, 'score'>, events: Snapshot['events']): number | undefined {
   return job.queuedAt ?? events.oldest ?? job.processedOn ?? (job.timestamp && job.timestamp + (job.delay ?? 0));
 }
 

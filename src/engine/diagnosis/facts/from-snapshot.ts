@@ -2,25 +2,32 @@ import { min } from 'd3-array';
 import { SECOND } from '#lib/time.ts';
 import { toBytes } from '#engine/redis/index.ts';
 import type { Snapshot, SnapshotJob } from '../snapshot/schema.ts';
-import { deriveActivity, queuedBy } from './activity.ts';
+import { deriveActivity } from './activity.ts';
 import { dueTime, isLocked, latest, pendingJobs } from './jobs.ts';
-import type { Facts, Job, KeyFacts, ObservedQueue, QueueFacts, Scheduler } from './types.ts';
-import { inferPromotion, promotedJobReadyAt } from './waits.ts';
+import type { Facts, Job, KeyFacts, ObservedQueue, QueueFacts, Scheduler, Wait } from './types.ts';
+import { inferPromotion, originalDueTime, waitOf } from './waits.ts';
 
 export function factsFromSnapshot(snapshot: Snapshot): Facts & { readonly queue: ObservedQueue } {
   const { meta, events, hasMeta, stalledCheckTtl = -2, limiterCount, limiterTtl = 0, dueCount = 0 } = snapshot;
   const stored = Object.values(snapshot.keys).flatMap(({ jobs }) => jobs);
   const now = snapshot.now ?? events.newest ?? latest([0, ...stored.map((job) => job.finishedOn ?? job.processedOn)]);
 
-  const toJob = (job: SnapshotJob): Job => ({
-    ...job,
-    promotion: job.promotion ?? inferPromotion(job, snapshot),
-    id: toBytes(job.id),
-    score: job.score === undefined ? undefined : toScore(job.score),
-    attempts: job.atm,
-    stalls: job.stc,
-    readyAt: readySince(job, snapshot) ?? now,
-  });
+  function toJob(source: SnapshotJob): Job {
+    const job: Job = {
+      ...source,
+      promotion: source.promotion ?? inferPromotion(source, snapshot),
+      id: toBytes(source.id),
+      score: source.score === undefined ? undefined : toScore(source.score),
+      attempts: source.atm,
+      stalls: source.stc,
+    };
+    const wait = waitOf({ at: now, job }, events, false) ?? { least: 0, most: 0 };
+    return { ...job, wait, readyAt: now - estimateWait(job, wait, now, events) };
+  }
+  function toDelayed(job: Job): Job {
+    const readyAt = dueSince(job, events);
+    return { ...job, promotion: undefined, readyAt, wait: { least: now - readyAt, most: now - readyAt } };
+  }
   const toKey = (
     part: keyof Snapshot['keys'],
     adjust = (job: Job): Job => job,
@@ -47,7 +54,7 @@ export function factsFromSnapshot(snapshot: Snapshot): Facts & { readonly queue:
       meaning: 'prioritized',
     },
     delayed: {
-      ...toKey('delayed', (job) => ({ ...job, promotion: undefined, readyAt: dueSince(job, events) })),
+      ...toKey('delayed', toDelayed),
       meaning: 'delayed',
     },
     'waiting-children': toKey('waiting-children'),
@@ -85,13 +92,11 @@ function toScore(text: string): number {
   return Number(text.replace('inf', 'Infinity'));
 }
 
-/** When a ready job began to wait. `timestamp` alone would overstate the wait of a promoted, retried or parent job. */
-function readySince(job: SnapshotJob, { events }: Snapshot): number | undefined {
-  if (job.promotion) return promotedJobReadyAt(job.promotion);
-  const bound = queuedBy(job, events);
-  const wasRequeued = job.processedOn !== undefined || job.atm || job.isParent;
-  if (job.timestamp === undefined || wasRequeued || (job.delay && job.queuedAt)) return bound;
-  return Math.min(bound ?? Infinity, job.timestamp + (job.delay ?? 0));
+/** Few jobs are ever moved, so a first run probably became ready when it was due. Bull has only its hashes to go by. */
+function estimateWait(job: Job, { least, most }: Wait, now: number, events: Snapshot['events']): number {
+  const isUnmoved = !job.promotion && !job.processedOn && !job.attempts && !job.isParent;
+  const isLikely = events.oldest === undefined || (isUnmoved && now - most === originalDueTime(job));
+  return isLikely && most < Infinity ? most : least;
 }
 
 /** When a job in `delayed` began to wait. It can be added with a due time that has already passed. */

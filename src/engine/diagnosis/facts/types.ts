@@ -1,7 +1,7 @@
 /** What any input shows. `undefined` means unknown, times are in Unix ms, and durations are in ms. */
 import type { ScoreMeaning } from '#engine/queue/index.ts';
 import type { ServerFacts } from '../parse/messages/server-facts.ts';
-import type { Promotion, Snapshot } from '../snapshot/schema.ts';
+import type { Promotion, Snapshot, SnapshotStart } from '../snapshot/schema.ts';
 import type { QueueEvent } from './events.ts';
 
 type Unknown<Fields> = { readonly [Name in keyof Fields]?: Fields[Name] | undefined };
@@ -27,7 +27,9 @@ export interface Job extends Unknown<{
   queuedAt: number;
   /** Set if that event moved it out of `delayed`. */
   promotion: Promotion;
-  /** When a worker could first have taken it, at the latest. */
+  /** How long it has waited, if it is runnable. Report this, rather than the time since `readyAt`. */
+  wait: Wait;
+  /** When a worker could probably first have taken it. */
   readyAt: number;
   /** -2 means that there is no lock. */
   lockTtl: number;
@@ -98,16 +100,23 @@ export interface Start {
   readonly ended?: { readonly at: number; readonly outcome: 'completed' | 'failed' | 'requeued' } | undefined;
 }
 
-export type LateStart = NonNullable<Snapshot['lateStarts']>[number];
+/** In ms. The two differ if no sampled event says when the job became ready, and `most` can be Infinity. */
+export interface Wait {
+  readonly least: number;
+  readonly most: number;
+}
 
-export type PlainStart = NonNullable<NonNullable<Snapshot['waits']>['plain']>;
+/** A start and the wait before it. A job that was delayed has a `promotion`, and has waited since its due time. */
+export interface LateStart extends SnapshotStart, Wait {
+  readonly promotion?: Promotion;
+}
 
 /** The longest waits among the sampled starts. The snapshot’s schema describes the fields. */
 export interface StartWaits {
   readonly count: number;
   readonly from?: number | undefined;
   readonly hasUnknown?: boolean | undefined;
-  readonly plain?: PlainStart | undefined;
+  readonly plain?: LateStart | undefined;
   readonly other?: { readonly job: Job; readonly at: number; readonly readyFrom: number } | undefined;
 }
 
@@ -140,8 +149,9 @@ export interface Activity extends Unknown<{
   readonly hasAllOutcomes: boolean;
   /** The oldest job of each priority, least urgent first. `ahead` counts the prioritised jobs that are more urgent. */
   readonly priorities: readonly { readonly count: number; readonly ahead: number; readonly job: Job }[];
-  /** How long the oldest known runnable job has waited, or 0 if there is none. */
+  /** How long the oldest known runnable job has probably waited, or 0 if there is none, and what is certain of that. */
   readonly longestWait: number;
+  readonly knownWait: Wait;
   /** Since when jobs have certainly been runnable, and for how long none has started or finished meanwhile. */
   readonly runnableSince: number;
   readonly stuckFor: number;

@@ -1,7 +1,7 @@
 /** Rules about active jobs whose workers have died, frozen or hung. */
 import { HOUR, MINUTE, SECOND } from '#lib/time.ts';
 import { quantity } from '#lib/words.ts';
-import { SAME_SCRIPT } from '../facts/waits.ts';
+import { REACTION_TIME, SAME_SCRIPT } from '../facts/waits.ts';
 import { countEvents } from '../facts/events.ts';
 import { isLocked, latest, readyJobs } from '../facts/jobs.ts';
 import type { Job, ObservedQueue, QueueFacts } from '../facts/types.ts';
@@ -10,7 +10,7 @@ import { LESSONS } from '../lessons.ts';
 import { CONFIRM, describeLoad, describeOverdue, describeStalledCheck, describeWait } from './evidence.ts';
 import { lowerWithAge } from './failures.ts';
 import type { Finding } from './finding.ts';
-import { HARMFUL_WAIT, LONG_WAIT, PROMPT_WAIT, REACTION_TIME, WAITING } from './waiting.ts';
+import { HARMFUL_WAIT, LONG_WAIT, PROMPT_WAIT, WAITING } from './waiting.ts';
 
 const DEFAULT_LOCK = 30 * SECOND;
 /** A default lock is renewed before half of it has run out. */

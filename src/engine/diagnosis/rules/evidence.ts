@@ -3,7 +3,7 @@ import { quantity } from '#lib/words.ts';
 import { countEvents, STARTS } from '../facts/events.ts';
 import { dueTime } from '../facts/jobs.ts';
 import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
-import { asCode, duration, jobCode, jobsAre, listJobs } from '../format.ts';
+import { asCode, duration, formatWait, jobCode, jobsAre, listJobs } from '../format.ts';
 
 export const CONFIRM = 'It is too early to be sure, so take another snapshot in 30 seconds.';
 
@@ -20,7 +20,7 @@ export function describeLastStart({ now, activity }: QueueFacts): string | false
 }
 
 export function describeWait({ runnable, activity }: QueueFacts): string | false {
-  return !!activity && runnable > 0 && `The oldest sampled job has waited ${duration(activity.longestWait)}.`;
+  return !!activity && runnable > 0 && `The oldest sampled job has waited ${formatWait(activity.knownWait)}.`;
 }
 
 /** `104 jobs became ready and 50 started in 2 min`, or undefined if the snapshot doesn’t count them. Retries count again. */

@@ -26,8 +26,8 @@ afterAll(() => app.close());
 function openQueue(bullmq, name) {
   const connection = direct(servers.primary);
   const queue = app.own(new bullmq.Queue(name, { connection }), (own) => own.close());
-  const work = (handler = async () => {}) =>
-    app.own(new bullmq.Worker(name, handler, { connection }), (own) => own.close());
+  const work = (handler = async () => {}, options = {}) =>
+    app.own(new bullmq.Worker(name, handler, { connection, ...options }), (own) => own.close());
   async function diagnoseAfter(completed, isRemoved = false) {
     const snapshot = await until(async () => {
       const taken = await takeSnapshot(servers.replica, name, 'bull');
@@ -97,6 +97,10 @@ const LATE = {
 /** Each stops jobs from starting, and returns the function that ends the outage. */
 const OUTAGES = {
   down: async ({ work }) => work,
+  'down, and then rate-limited':
+    async ({ work }) =>
+    () =>
+      work(undefined, { limiter: { max: 4, duration: 1000 } }),
   paused: async ({ queue, work }) => {
     await queue.pause();
     work();
@@ -167,6 +171,8 @@ describe.concurrent.each(VERSIONS)('BullMQ $version', ({ bullmq, version }) => {
       }
       await restart();
       const count = name === 'busy' ? 13 : 12;
+      // With a limiter, jobs are still waiting at this point.
+      expect((await mail.diagnoseAfter(2)).late?.severity, name).toBe('warning');
       await mail.diagnoseAfter(count);
       await send(mail.queue, 1);
       const result = await mail.diagnoseAfter(count + 1);
@@ -174,7 +180,40 @@ describe.concurrent.each(VERSIONS)('BullMQ $version', ({ bullmq, version }) => {
         severity: 'warning',
         title: expect.stringMatching(/^A job waited 1 min/),
       });
+      expect(result.late.fix.includes('long jobs'), name).toBe(name === 'busy');
     });
+    const shortOutage = async () => {
+      const mail = open('short outage');
+      await send(mail.queue, 5);
+      await sleep(GAP);
+      mail.work();
+      expect((await mail.diagnoseAfter(5)).late?.severity).toBe('note');
+    };
+    const overtaken = [0, 100].map(async (delay) => {
+      const mail = open(`overtaken ${delay}`);
+      await mail.queue.add('digest', {}, { priority: 10, delay });
+      await send(mail.queue, 1, { priority: 1 });
+      const end = Date.now() + OUTAGE;
+      let started = 0;
+      mail.work(async () => {
+        started += 1;
+        if (Date.now() < end) await sleep(SECOND).then(() => send(mail.queue, 1, { priority: 1 }));
+      });
+      await sleep(OUTAGE);
+      await until(async () => (await mail.queue.getJobState('1')) === 'completed');
+      expect((await mail.diagnoseAfter(started)).late?.evidence.join(' ')).toContain('more urgent jobs overtook it');
+    });
+    const starving = async () => {
+      const mail = open('promoted');
+      await (await mail.queue.add('digest', {}, { priority: 9, delay: 3_600_000 })).promote();
+      await send(mail.queue, 2, { priority: 1 });
+      await sleep(2 * SECOND);
+      await mail.forgetEvents();
+      const worker = mail.work(() => sleep(SECOND).then(() => send(mail.queue, 1, { priority: 1 })));
+      const { sign } = await mail.diagnoseAfter(13);
+      await worker.close();
+      expect(sign.value).toMatch(/at least \d+ s \(and up to \d+ s\)/);
+    };
     const punctual = async () => {
       const mail = open('removed');
       await send(mail.queue, 120, { removeOnComplete: true });
@@ -185,6 +224,6 @@ describe.concurrent.each(VERSIONS)('BullMQ $version', ({ bullmq, version }) => {
       await (hourly.queue.upsertJobScheduler?.('report', { every: 3_600_000 }) ?? send(hourly.queue, 1));
       expect((await hourly.diagnoseAfter(1)).sign.state).toBe('fine');
     };
-    await Promise.all([...late, ...postponed, ...plain, punctual()]);
+    await Promise.all([...late, ...postponed, ...plain, ...overtaken, shortOutage(), starving(), punctual()]);
   }, 150_000);
 });

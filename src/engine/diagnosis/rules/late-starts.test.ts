@@ -166,8 +166,8 @@ describe('every start in the sample', () => {
     });
   });
 
-  test('doesn’t report a plain job that waited for under a minute, or for under five run times', async () => {
-    expect(await diagnose(`${EVERY_5_S} await sleep(55_000); ${worker()}`, 61 * SECOND)).toMatchObject({
+  test('doesn’t report a batch that took under a minute, or under five run times', async () => {
+    expect(await diagnose(plainJobs(51, '', 'ms: 1000') + worker(), 55 * SECOND)).toMatchObject({
       verdict: 'healthy: healthy',
       sign: { value: expect.stringContaining('at most 50 s') },
     });
@@ -271,6 +271,85 @@ describe('every start in the sample', () => {
     expect(late.id).toBe('started-late');
     expect(prompt).toMatchObject({ id: 'healthy', sign: { value: expect.stringContaining('The 12 jobs') } });
   });
+});
+
+const urgentTraffic = (options) => `${plainJobs(4, options, 'ms: 130')}
+  const traffic = setInterval(() => queue.add('send', { ms: 130 }, { ${options} }), 125);`;
+
+describe.each([
+  ['a plain job', ''],
+  ['a delayed job', 'delay: 1000'],
+])('the wait of %s', (_, delay) => {
+  const add = (options = '') => `await queue.add('digest', {}, { jobId: 'digest', ${options} ${delay} });`;
+  async function diagnoseTwice(program, at) {
+    const text = await simulateSnapshot(program, at);
+    const [sent, redacted] = [read(text), read(await shareText(text, 'paste', true))];
+    expect(redacted).toMatchObject({ verdict: sent.verdict, title: sent.title, fix: sent.fix, sign: sent.sign });
+    return sent;
+  }
+
+  test.each(['priority: 1', ''])('is explained by the newer jobs that overtook it: %s', async (urgent) => {
+    const program = `${add('priority: 10,')} ${urgentTraffic(urgent)} ${worker()} await sleep(75_000); clearInterval(traffic);`;
+    expect(await diagnoseTwice(program, 85 * SECOND)).toMatchObject({
+      id: 'started-late',
+      evidence: expect.stringContaining('It has priority 10, and more urgent jobs overtook it'),
+      lesson: expect.stringContaining('/production/starvation/'),
+    });
+  });
+
+  test('is explained by the one long job that it waited for', async () => {
+    const program = `await queue.add('export', { ms: 80_000 }, { jobId: 'export' }); ${add()} ${worker()}`;
+    expect(await diagnoseTwice(program, 85 * SECOND)).toMatchObject({
+      verdict: 'warning: started-late',
+      evidence: expect.stringContaining('when job `export` finished, after running for 1 min 20 s'),
+      fix: expect.stringContaining('long jobs their own queue'),
+    });
+  });
+
+  test('isn’t blamed on a long job that ran beside a batch', async () => {
+    const program = `${plainJobs(1, '', 'ms: 70_000')} ${plainJobs(70, '', 'ms: 1000')} ${add()} ${worker('', 'concurrency: 2')}`;
+    expect((await diagnoseTwice(program, 75 * SECOND)).evidence).toContain('kept starting other jobs');
+  });
+
+  test.each([25, 55])('is a note after the only worker was down for %i s', async (seconds) => {
+    const program = `${add()} await sleep(${seconds}_000); ${worker()}`;
+    expect(await diagnoseTwice(program, (seconds + 5) * SECOND)).toMatchObject({
+      verdict: 'note: started-late',
+      sign: { state: 'unknown' },
+    });
+  });
+
+  test('is a warning after an outage, although the worker that catches up has a limiter', async () => {
+    const program = `${plainJobs(150, delay)} await sleep(75_000); ${worker('', 'limiter: { max: 20, duration: 1000 }')}`;
+    expect((await diagnoseTwice(program, 78.5 * SECOND)).verdict).toBe('warning: started-late');
+  });
+});
+
+test.each([
+  ['promoted', `await (await queue.add('digest', {}, { priority: 9, delay: 3_600_000 })).promote();`],
+  ['moved', `await (await queue.add('digest', {}, { priority: 9, delay: 3_600_000 })).changeDelay(100);`],
+  [
+    'retried',
+    `await queue.add('digest', {}, { priority: 9, attempts: 2 });
+    await (await new Worker('mail', null, { connection }).getNextJob('t')).moveToFailed(new Error(), 't', false);`,
+  ],
+  [
+    'released by its child',
+    `await new FlowProducer({ connection }).add({ name: 'digest', queueName: 'mail', opts: { priority: 9 }, children: [{ name: 'part', queueName: 'mail' }] });`,
+  ],
+])('the wait of a starving job that was %s is given as two bounds', async (_, setup) => {
+  const text = await simulateSnapshot(`${setup} ${urgentTraffic('priority: 1')} ${worker()}`, 80.5 * SECOND);
+  const bounds = expect.stringMatching(/has waited at least 1\d s \(and up to 1 min 2[01] s\)/);
+  const expected = { id: 'starved', evidence: bounds, sign: { value: bounds } };
+  expect(read(text)).toMatchObject(expected);
+  expect(read(await shareText(text, 'paste', true))).toMatchObject(expected);
+});
+
+test('a late start from the previous script is still explained by the long job before it', async () => {
+  const text = await simulateSnapshot(plainJobs(1, '', 'ms: 75_000') + reminders(1) + worker(), 80 * SECOND);
+  const snapshot = parseSnapshot(text);
+  const lateStarts = snapshot.lateStarts.map(({ id, at, promotion, runBefore }) => ({ id, at, promotion, runBefore }));
+  expect(read(serialiseSnapshot({ ...snapshot, lateStarts }))).toEqual(read(text));
 });
 
 describe('jobs that are still waiting', () => {

@@ -1,129 +1,120 @@
 /** Jobs that started late. They are no longer waiting by then, so no rule about waiting jobs sees them. */
+import { quantity } from '#lib/words.ts';
 import { bySeverity } from '../diagnosis.ts';
-import type { LateStart, ObservedQueue, PlainStart } from '../facts/types.ts';
-import { latenessOf, originalDueTime, promotedJobReadyAt } from '../facts/waits.ts';
-import { duration, jobCode } from '../format.ts';
+import type { LateStart, ObservedQueue } from '../facts/types.ts';
+import { originalDueTime } from '../facts/waits.ts';
+import { duration, formatWait, isExactWait, jobCode } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
 import type { Finding } from './finding.ts';
-import { isLongWait, isPromptWait, LONG_WAIT, PROMPT_WAIT, REACTION_TIME } from './waiting.ts';
+import { isLongWait, isPromptWait, LONG_WAIT, PROMPT_WAIT } from './waiting.ts';
 
 type Explanation = Readonly<Record<'cause' | 'fix' | 'lesson', string>>;
 
 const CHECK_WORKERS =
   'Check in your logs whether the workers were stopped, paused, rate-limited or busy at that time. During a deploy, start the new workers before you stop the old ones.';
 
-/** The attempt whose end let a worker promote the job, if there was one. */
-const findFreeingRun = ({ promotion, runBefore }: LateStart): LateStart['runBefore'] =>
-  runBefore && promotion.at - runBefore.to <= REACTION_TIME ? runBefore : undefined;
-
-/** Slow jobs make a longer wait normal, but not the part of it that no running job explains. */
-function isVeryLate(start: LateStart, queue: ObservedQueue): boolean {
-  const unexplained = findFreeingRun(start) ? 0 : start.promotion.at - promotedJobReadyAt(start.promotion);
-  return unexplained > LONG_WAIT || isLongWait(queue, latenessOf(start), queue.activity.typicalRun);
-}
-
 export function startedLate(queue: ObservedQueue): Finding | undefined {
   const findings = [delayedJobsStartedLate(queue), plainJobsStartedLate(queue), mayHaveStartedLate(queue)];
   return findings.filter((finding) => finding !== undefined).toSorted(bySeverity)[0];
 }
 
+/** A title leaves the upper bound to the evidence. */
+const shortWait = (start: LateStart): string => `${isExactWait(start) ? '' : 'at least '}${duration(start.least)}`;
+
 function delayedJobsStartedLate(queue: ObservedQueue): Finding | undefined {
-  const { now, activity } = queue;
-  const late = activity.lateStarts.filter((start) => latenessOf(start) > PROMPT_WAIT);
+  const { lateStarts, typicalRun } = queue.activity;
+  const late = lateStarts.filter(({ least }) => least > PROMPT_WAIT);
   const [worst] = late;
   if (!worst) return undefined;
-  const isExact = worst.promotion.dueAt !== undefined;
-  const lateness = `${isExact ? '' : 'at least '}${duration(latenessOf(worst))}`;
   const jobCount = new Set(late.map(({ id }) => id)).size;
-  const { cause, fix, lesson } = explain(worst, queue);
+  // Slow jobs make a longer wait normal, but not a gap that no running job explains.
+  const isVeryLate = ({ least, longestGap = 0, runBefore }: LateStart): boolean =>
+    (longestGap > LONG_WAIT && !runBefore) || isLongWait(queue, least, typicalRun);
   return {
-    severity: late.some((start) => isVeryLate(start, queue)) ? 'warning' : 'note',
+    severity: late.some(isVeryLate) ? 'warning' : 'note',
     title:
-      jobCount > 1 && isExact
-        ? `Delayed jobs started up to ${lateness} late.`
-        : `A delayed job started ${lateness} late.`,
-    value: `A recent job started ${lateness} late`,
-    evidence: [
-      `Job ${jobCode(worst.id)} started ${lateness} after its due time, ${duration(now - worst.at)} before the snapshot.`,
-      cause,
+      jobCount > 1 && isExactWait(worst)
+        ? `Delayed jobs started up to ${shortWait(worst)} late.`
+        : `A delayed job started ${shortWait(worst)} late.`,
+    value: `A recent job started ${formatWait(worst)} late`,
+    ...describe(worst, queue, [
+      `Job ${jobCode(worst.id)} started ${formatWait(worst)} after its due time, ${duration(queue.now - worst.at)} before the snapshot.`,
       jobCount > 1 && `At least ${jobCount} delayed jobs started more than ${duration(PROMPT_WAIT)} late.`,
-      queue.runnable === 0 && 'The queue has since caught up.',
-    ],
-    fix,
-    lesson,
+    ]),
   };
 }
 
 function plainJobsStartedLate(queue: ObservedQueue): Finding | undefined {
-  const { plain } = queue.activity.waits;
-  if (!plain || !isLongWait(queue, plain.at - plain.readyAt, queue.activity.typicalRun)) return undefined;
-  const wait = `${plain.isExact ? '' : 'at least '}${duration(plain.at - plain.readyAt)}`;
+  const { now, limiter, runnable, activity } = queue;
+  const { plain } = activity.waits;
+  if (!plain) return undefined;
+  const isLong = isLongWait(queue, plain.least, activity.typicalRun);
+  // A rate limit can only explain a gap like the one that it would cause now.
+  const isLimited = !!limiter && now + (limiter.ttl ?? 0) - activity.lastStart >= (plain.longestGap ?? 0) / 2;
   const hadStopped = hadStartsStopped(plain, queue);
-  const { cause, fix, lesson } = findPause(plain.readyAt, plain.at, queue) ?? explainGap(plain, hadStopped);
+  if (!isLong && (!hadStopped || isLimited)) return undefined;
   return {
     // A rate limit that still holds jobs back has a finding of its own, which should lead.
-    severity: hadStopped && !(queue.limiter && queue.runnable > 0) ? 'warning' : 'note',
-    title: `A job waited ${wait} before it started.`,
-    value: `A recent job waited ${wait}`,
-    evidence: [
-      `Job ${jobCode(plain.id)} had the longest wait in the sample, and started ${duration(queue.now - plain.at)} before the snapshot.`,
-      cause,
-      queue.runnable === 0 && 'The queue has since caught up.',
-    ],
-    fix,
-    lesson,
+    severity: isLong && hadStopped && !(isLimited && runnable > 0) ? 'warning' : 'note',
+    title: `A job waited ${shortWait(plain)} before it started.`,
+    value: `A recent job waited ${formatWait(plain)}`,
+    ...describe(plain, queue, [
+      `Job ${jobCode(plain.id)} had the longest wait in the sample, ${formatWait(plain)}, and started ${duration(now - plain.at)} before the snapshot.`,
+    ]),
   };
 }
 
 /** Whether no job started for a minute or half of this wait, and for longer than slow jobs explain. */
-const hadStartsStopped = ({ at, readyAt, longestGap = 0 }: PlainStart, { activity }: ObservedQueue): boolean =>
-  longestGap >= Math.min(LONG_WAIT, (at - readyAt) / 2) && !isPromptWait(longestGap, activity.typicalRun);
+const hadStartsStopped = ({ least, longestGap = 0 }: LateStart, { activity }: ObservedQueue): boolean =>
+  longestGap >= Math.min(LONG_WAIT, least / 2) && !isPromptWait(longestGap, activity.typicalRun);
 
-function explainGap({ longestGap }: PlainStart, hadStopped: boolean): Explanation {
-  const lesson = LESSONS.backlog;
-  if (hadStopped)
-    return { cause: `For ${duration(longestGap!)} of that wait, no job started.`, fix: CHECK_WORKERS, lesson };
+function describe(
+  start: LateStart,
+  queue: ObservedQueue,
+  [first, ...rest]: readonly [string, ...(string | false)[]],
+): Pick<Finding, 'evidence' | 'fix' | 'lesson'> {
+  const { cause, ...advice } = explain(start, queue);
+  return { evidence: [first, cause, ...rest, queue.runnable === 0 && 'The queue has since caught up.'], ...advice };
+}
+
+/** Says what happened during a wait. It names a cause only if that accounts for half of it. */
+function explain(start: LateStart, queue: ObservedQueue): Explanation {
+  const { at, least, promotion, priority, longestGap, runBefore: run, otherStarts = 0, overtakers } = start;
+  const { paused = -Infinity, resumed = -Infinity } = queue.activity.events;
+  const coversHalf = (from: number, to: number): boolean => to <= at && to - Math.max(from, at - least) >= least / 2;
+  if (coversHalf(paused, resumed))
+    return {
+      cause: `The queue was paused, and was resumed ${duration(at - resumed)} before that job started.`,
+      fix: 'No job starts during a pause, even if it is due. If the pause wasn’t planned, find out what started it.',
+      lesson: LESSONS.paused,
+    };
+  const wasOverdue = !!promotion && coversHalf(-Infinity, promotion.at);
+  if (longestGap !== undefined && (longestGap >= least / 2 || hadStartsStopped(start, queue))) {
+    const gap = wasOverdue
+      ? `It stayed in \`delayed\` for ${duration(promotion.at - at + least)} after it was due, because a job is only promoted when a worker asks for its next one.`
+      : `For ${duration(longestGap)} of that wait, no job started.`;
+    const lesson = wasOverdue ? LESSONS.overdue : LESSONS.backlog;
+    if (!run || !coversHalf(run.from, run.to)) return { cause: gap, fix: CHECK_WORKERS, lesson };
+    return {
+      cause: `${gap} One did when job ${jobCode(run.id)} finished, after running for ${duration(run.to - run.from)}.`,
+      fix: 'Give long jobs their own queue, or add workers, so that one is free for the other jobs.',
+      lesson,
+    };
+  }
+  if (overtakers && overtakers >= otherStarts / 2)
+    return {
+      cause: `${priority ? `It has priority ${priority}, and more urgent` : 'Newer'} jobs overtook it. At least ${quantity(overtakers, 'job')} joined the line after it and started before it.`,
+      fix: 'If such jobs must not wait this long, add workers or give them their own queue.',
+      lesson: LESSONS.starvation,
+    };
+  const wasInTurn = !!promotion && overtakers !== undefined;
   return {
     cause:
-      longestGap === undefined
+      longestGap === undefined || (promotion && !wasInTurn)
         ? 'The snapshot doesn’t show what the workers did meanwhile.'
-        : 'As far back as the events go, workers kept starting other jobs meanwhile, as they do in a batch.',
-    fix: 'That is normal after a large batch. If there wasn’t one, check in your logs whether the workers were stopped or busy when the job was added.',
-    lesson,
-  };
-}
-
-/** A pause that covers most of a wait. */
-function findPause(from: number, to: number, { activity }: ObservedQueue): Explanation | undefined {
-  const { paused = -Infinity, resumed = -Infinity } = activity.events;
-  if (resumed > to || resumed - Math.max(paused, from) <= (to - from) / 2) return undefined;
-  return {
-    cause: `The queue was paused, and was resumed ${duration(to - resumed)} before that job started.`,
-    fix: 'No job starts during a pause, even if it is due. If the pause wasn’t planned, find out what started it.',
-    lesson: LESSONS.paused,
-  };
-}
-
-/** Says where a delayed job spent most of its wait, and why if the events show it. */
-function explain(start: LateStart, queue: ObservedQueue): Explanation {
-  const { at, promotion } = start;
-  const dueAt = promotedJobReadyAt(promotion);
-  const overdueFor = promotion.at - dueAt;
-  const pause = findPause(dueAt, at, queue);
-  if (pause) return pause;
-  if (overdueFor < at - promotion.at)
-    return {
-      cause: `It was in line for a worker for ${duration(at - promotion.at)}. A job that comes due joins the back of the line.`,
-      fix: 'Check in your logs whether a worker was running at that time, and whether other jobs or a limit held this one back.',
-      lesson: LESSONS.promotedOrder,
-    };
-  const stayed = `It stayed in \`delayed\` for ${duration(overdueFor)} after it was due, because a job is only promoted when a worker asks for its next one.`;
-  const run = findFreeingRun(start);
-  if (!run || run.to - run.from < overdueFor / 2) return { cause: stayed, fix: CHECK_WORKERS, lesson: LESSONS.overdue };
-  return {
-    cause: `${stayed} One did when job ${jobCode(run.id)} finished, after running for ${duration(run.to - run.from)}.`,
-    fix: 'Give long jobs their own queue, or add workers, so that one is free when a delayed job comes due.',
-    lesson: LESSONS.overdue,
+        : `As far back as the events go, workers kept starting other jobs meanwhile.${wasInTurn ? ' A job that comes due joins the back of the line.' : ''}`,
+    fix: 'A long wait is normal behind a large batch. If there wasn’t one, check in your logs whether the workers were stopped, rate-limited or busy when the job became ready.',
+    lesson: wasInTurn ? LESSONS.promotedOrder : LESSONS.backlog,
   };
 }
 

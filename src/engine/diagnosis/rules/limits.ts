@@ -1,6 +1,6 @@
 /** Rules about settings that stop workers from taking jobs. Their severity depends on the wait that they cause. */
 import { quantity } from '#lib/words.ts';
-import { SAME_SCRIPT } from '../facts/waits.ts';
+import { REACTION_TIME, SAME_SCRIPT } from '../facts/waits.ts';
 import { findBlockers, isManualLimit } from '../facts/blockers.ts';
 import { isObserved } from '../facts/jobs.ts';
 import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
@@ -8,7 +8,7 @@ import { duration, jobsAre } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
 import { describeLastStart, describeLoad } from './evidence.ts';
 import type { Finding } from './finding.ts';
-import { describeBacklog, isPrompt, rateWait, REACTION_TIME, WAITING } from './waiting.ts';
+import { describeBacklog, isPrompt, rateWait, WAITING } from './waiting.ts';
 
 const PAUSE_SIGNS = {
   flag: 'The `meta` hash has a `paused` field',

@@ -163,7 +163,7 @@ describe('gaps between jobs', () => {
 
   test.each([
     ['a worker that polls every 3 s', arrivals + poll(3), 41, 'note: no-worker'],
-    ['a worker that polls every 20 s', arrivals + poll(20), 77, 'note: no-worker'],
+    ['a worker that polls every 20 s', arrivals + poll(20), 77, 'note: no-worker, note: started-late'],
     ['a worker that has stopped polling', arrivals + poll(3, 30), 50, 'problem: no-worker'],
     ['the start of a regular batch', batches, 120, HEALTHY],
     ['the middle of a regular batch', batches, 123, HEALTHY],

@@ -1,7 +1,7 @@
 import { quantity } from '#lib/words.ts';
 import { SAME_SCRIPT } from '../facts/waits.ts';
 import type { Job, ObservedQueue } from '../facts/types.ts';
-import { duration, jobCode, jobsAre } from '../format.ts';
+import { formatWait, jobCode, jobsAre } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
 import type { Finding } from './finding.ts';
 import { HARMFUL_WAIT, isLongWait, isPrompt, PROMPT_WAIT } from './waiting.ts';
@@ -11,21 +11,20 @@ const MIN_OVERTAKERS = 3;
 
 /** Finds the longest-waiting priority that newer, more urgent jobs keep overtaking. */
 export function starved(queue: ObservedQueue): Finding | undefined {
-  const { now, keys, activity } = queue;
+  const { keys, activity } = queue;
   const tiers = activity.priorities
     .map((tier) => ({ ...tier, overtakers: isServed(tier.job, queue) ? [] : overtakersOf(tier.job, queue) }))
     .filter(({ overtakers }) => overtakers.length >= MIN_OVERTAKERS)
     .toSorted((a, b) => a.job.readyAt! - b.job.readyAt!);
   if (!tiers[0]) return undefined;
   const { job, count, ahead, overtakers } = tiers[0];
-  const waited = now - job.readyAt!;
   const severity = rateOvertaking(job, queue);
   return {
     severity,
     title: `Jobs with priority ${job.priority} ${severity === 'problem' ? 'are being' : 'may be getting'} starved.`,
     jobs: tiers.map((tier) => tier.job),
     evidence: [
-      `${jobsAre(count)} waiting at this priority. Job ${jobCode(job.id)} is the oldest and has waited ${duration(waited)}.`,
+      `${jobsAre(count)} waiting at this priority. Job ${jobCode(job.id)} is the oldest and has waited ${formatWait(job.wait!)}.`,
       `At least ${quantity(overtakers.length, 'job')} arrived after it and started before it.`,
       ahead + keys.wait.count > 0 && `${jobsAre(ahead + keys.wait.count)} more urgent, and still ahead of it.`,
       overtakers.some(({ priority }) => priority === 0) &&
@@ -45,13 +44,12 @@ export function overtaken(queue: ObservedQueue): Finding | undefined {
   // Retried and stalled jobs can also go to the front.
   const overtakers = overtakersOf(job, queue).filter(({ attempts = 0, stalls }) => attempts <= 1 && !stalls);
   if (overtakers.length < MIN_OVERTAKERS) return undefined;
-  const waited = queue.now - job.readyAt!;
   return {
     severity: rateOvertaking(job, queue),
     title: 'Newer jobs keep overtaking older ones in `wait`.',
     jobs: [job],
     evidence: [
-      `${jobsAre(queue.keys.wait.count)} in \`wait\`. Job ${jobCode(job.id)} has waited ${duration(waited)}, and at least ${quantity(overtakers.length, 'job')} arrived after it and started before it.`,
+      `${jobsAre(queue.keys.wait.count)} in \`wait\`. Job ${jobCode(job.id)} has waited ${formatWait(job.wait!)}, and at least ${quantity(overtakers.length, 'job')} arrived after it and started before it.`,
       'Jobs added with `lifo: true` go to the front of the list, so older jobs only run when the workers catch up.',
     ],
     fix: 'Stop using the `lifo` option, or add enough workers to empty the list.',

@@ -10,8 +10,6 @@ import type { Finding } from './finding.ts';
 /** The findings that report a wait without naming its cause. */
 export const WAITING: readonly string[] = ['backlog', 'overdue', 'late-schedule'];
 
-/** How long a free worker may take to react to a job. */
-export const REACTION_TIME = SECOND;
 export const PROMPT_WAIT = 10 * SECOND;
 export const LONG_WAIT = MINUTE;
 export const HARMFUL_WAIT = 5 * MINUTE;

@@ -5,7 +5,7 @@ import { findBlockers } from '../facts/blockers.ts';
 import { countStreak, filterEvents } from '../facts/events.ts';
 import { dueTime, latest, readyJobs } from '../facts/jobs.ts';
 import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
-import { waitOf } from '../facts/waits.ts';
+import { REACTION_TIME, waitOf } from '../facts/waits.ts';
 import { duration, jobsAre, names } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
 import {
@@ -18,7 +18,7 @@ import {
   describeWait,
 } from './evidence.ts';
 import type { Finding } from './finding.ts';
-import { LONG_WAIT, PROMPT_WAIT, REACTION_TIME } from './waiting.ts';
+import { LONG_WAIT, PROMPT_WAIT } from './waiting.ts';
 
 /** An idle worker looks for jobs at least this often by default. */
 const LONGEST_BLOCK = 10 * SECOND;

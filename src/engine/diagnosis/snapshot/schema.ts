@@ -57,6 +57,20 @@ const job = v.object({
   failedChildren: optionalNumber,
 });
 
+/** A start that followed a wait, and what the events show of that wait. Earlier scripts leave out some or all of that. */
+const lateStart = v.object({
+  id: v.string(),
+  at: number,
+  priority: optionalNumber,
+  /** The longest part of the wait in which no job started. */
+  longestGap: optionalNumber,
+  /** The attempt that ended with that gap. Without `longestGap`, it is the last one to end before the promotion. */
+  runBefore: v.optional(v.object({ id: v.string(), from: number, to: number })),
+  /** How many other jobs started during the wait, and how many of those had joined the line after this one. */
+  otherStarts: v.optional(count),
+  overtakers: v.optional(count),
+});
+
 /** `last` samples the far end of a truncated `wait`, `delayed`, `prioritized` or `waiting-children`. */
 const key = v.object({ count, jobs: luaArray(job), truncated: v.boolean(), last: v.optional(luaArray(job)) });
 
@@ -153,31 +167,14 @@ const currentSchema = v.object({
       count,
       from: optionalNumber,
       hasUnknown: v.optional(v.boolean()),
-      /**
-       * The longest wait of a job that wasn’t delayed, and the longest part of it in which the events show no start.
-       * Unless `isExact`, the job may have been ready earlier.
-       */
-      plain: v.optional(
-        v.object({ id: v.string(), at: number, readyAt: number, isExact: v.boolean(), longestGap: optionalNumber }),
-      ),
+      /** The longest wait of a job that wasn’t delayed. Unless `isExact`, the job may have been ready earlier. */
+      plain: v.optional(v.object({ ...lateStart.entries, readyAt: number, isExact: v.boolean() })),
       /** Of the delayed jobs and the inexact waits, the one that can have been longest. It began at `readyFrom` or later. */
       other: v.optional(v.object({ job, at: number, readyFrom: number })),
     }),
   ),
-  /**
-   * Up to 20 of those starts, of delayed jobs that waited for a second or more, longest wait first. `runBefore` is the
-   * last attempt to end before the promotion. The earliest scripts leave this list out.
-   */
-  lateStarts: v.optional(
-    luaArray(
-      v.object({
-        id: v.string(),
-        at: number,
-        promotion,
-        runBefore: v.optional(v.object({ id: v.string(), from: number, to: number })),
-      }),
-    ),
-  ),
+  /** Up to 20 of those starts, of delayed jobs that waited for a second or more, longest wait first. The earliest scripts have none. */
+  lateStarts: v.optional(luaArray(v.object({ ...lateStart.entries, promotion }))),
   /** Fields of INFO. Missing, like the databases that hold keys, if INFO was refused. */
   info: v.optional(v.pipe(v.record(v.string(), v.unknown()), v.transform(parseServerFields))),
   databases: v.optional(luaArray(count)),
@@ -218,3 +215,5 @@ export type SnapshotJob = v.InferOutput<typeof job>;
 export function serialiseSnapshot(snapshot: Snapshot): string {
   return JSON.stringify({ queueSnapshot: snapshot }).replaceAll(' ', '\\u0020');
 }
+
+export type SnapshotStart = v.InferOutput<typeof lateStart>;

@@ -168,16 +168,16 @@ local function readyFromHash(id, at, ready)
 end
 
 -- The longest waits among the sampled starts. Those of under a second are not worth listing.
-local waits, delayedStarts, counted = {count = 0}, {}, {}
+local waits, delayedStarts, counted, plainReady = {count = 0}, {}, {}, nil
 local function noteStart(id, at, ready)
   if not ready or ready.needsHash then ready = readyFromHash(id, at, ready) end
   local first, last, plain, other = ready.first, ready.last, waits.plain, waits.other
   waits.from, waits.count, counted[id] = waits.from or at, waits.count + (counted[id] or 1), 0
   if ready.promotion and at - last >= 1000 then
-    local start = {id = id, at = at, promotion = ready.promotion, runBefore = ready.runBefore}
-    table.insert(delayedStarts, {wait = at - last, start = start})
+    table.insert(delayedStarts, {start = {id = id, at = at, promotion = ready.promotion}, ready = ready})
   elseif not ready.promotion and (not plain or at - last > plain.at - plain.readyAt) then
     waits.plain = {id = id, at = at, readyAt = last, isExact = first == last}
+    plainReady = ready
   end
   if not first then
     waits.hasUnknown = true
@@ -187,7 +187,7 @@ local function noteStart(id, at, ready)
 end
 
 -- All the events, oldest first. Only a worker promotes a job, so the wait begins at its due time.
-local dueTimes, readiness, startedAt, startTimes, lastRun = {}, {}, {}, {}, nil
+local dueTimes, readiness, startedAt, allStarts, lastRun = {}, {}, {}, {}, nil
 local ENDS_RUN = {completed = true, failed = true, delayed = true, waiting = true}
 for i = total, 1, -1 do
   local name, id, at, dueAt, prev = unpack(log[i], 1, 5)
@@ -197,7 +197,7 @@ for i = total, 1, -1 do
   if name == "delayed" then
     dueTimes[id], promotions[id] = dueAt and math.max(dueAt, at), nil
   elseif name == "waiting" then
-    local ready, sweptAt = {first = at, last = at, runBefore = lastRun}, startTimes[#startTimes]
+    local ready, sweptAt = {first = at, last = at, order = total - i + 1}, (allStarts[#allStarts] or {}).at
     -- A scheduled run that is due skips the delayed set. An upsert adds an overdue one again.
     local slot = not prev and startedAt[id] == nil and number(id, "^repeat:.*:(%d+)$")
     if slot then dueTimes[id] = dueTimes[id] or at end
@@ -210,22 +210,36 @@ for i = total, 1, -1 do
   elseif name == "active" then
     -- A start stops counting once another is 15 minutes newer.
     if i <= sampled and at >= starts[1].at - 900000 then noteStart(id, at, readiness[id]) end
-    startTimes[#startTimes + 1], startedAt[id] = at, at
+    allStarts[#allStarts + 1] = {id = id, at = at, runBefore = lastRun, ready = readiness[id]}
+    startedAt[id] = at
   end
 end
 
-table.sort(delayedStarts, function(a, b) return a.wait > b.wait end)
-out.waits, out.lateStarts = waits, {}
-for i = 1, math.min(#delayedStarts, 20) do out.lateStarts[i] = delayedStarts[i].start end
-if waits.other then waits.other.job = readJob(waits.other.job) end
-if waits.plain then
-  local plain, from = waits.plain, math.max(waits.plain.readyAt, log[total][3])
-  for _, at in ipairs(startTimes) do
-    if at >= from and at <= plain.at then
-      plain.longestGap, from = math.max(plain.longestGap or 0, at - from), at
+-- What the workers did while a job waited
+local function explainWait(start, ready)
+  local from, own = math.max(ready.last, log[total][3]), ready.order or 0
+  local gap, others, overtakers = -1, 0, 0
+  for _, other in ipairs(allStarts) do
+    local at, run = other.at, other.runBefore
+    if at >= from then
+      if at - from > gap then gap, start.runBefore = at - from, run and at - run.to <= 1000 and run or nil end
+      if at == start.at and other.id == start.id then break end
+      from, others = at, others + 1
+      if other.ready and other.ready.order > own then overtakers = overtakers + 1 end
     end
   end
+  start.longestGap, start.otherStarts, start.overtakers = math.max(gap, 0), others, overtakers
+  start.priority = decimal(read("HGET", start.id, "priority"))
+  return start
 end
+
+table.sort(delayedStarts, function(a, b) return a.start.at - a.ready.last > b.start.at - b.ready.last end)
+out.waits, out.lateStarts = waits, {}
+for i = 1, math.min(#delayedStarts, 20) do
+  out.lateStarts[i] = explainWait(delayedStarts[i].start, delayedStarts[i].ready)
+end
+if waits.plain then explainWait(waits.plain, plainReady) end
+if waits.other then waits.other.job = readJob(waits.other.job) end
 
 for _, start in ipairs(starts) do start.job = readJob(start.job) end
 out.events, out.starts, out.history = events, starts, table.concat(history)

@@ -1,10 +1,11 @@
-/** The sign “Jobs start promptly”. It is fine only if every sampled start is known to have been prompt. */
-import { max } from 'd3-array';
+/**
+ * The sign “Jobs start promptly”. It is fine if the waiting jobs are prompt, no delayed job can have started more than
+ * 10 s late, and no other job waited for a minute and five run times. A start whose wait is unknown counts against it
+ * only if no job is waiting. The rule in late-starts.ts also takes it away if a shorter wait came from a gap in the starts.
+ */
 import { quantity } from '#lib/words.ts';
-import { readyJobs } from '../facts/jobs.ts';
 import type { ObservedQueue } from '../facts/types.ts';
-import { latenessOf, waitOf } from '../facts/waits.ts';
-import { duration } from '../format.ts';
+import { duration, formatWait } from '../format.ts';
 import { isLongWait, isPrompt, isPromptWait, PROMPT_WAIT } from '../rules/waiting.ts';
 import type { Reading } from './vitals.ts';
 
@@ -14,12 +15,13 @@ export function measureWaits(queue: ObservedQueue): Reading {
   if (current && current[0] !== 'fine') return current;
   const { count, hasUnknown, plain, other } = queue.activity.waits;
   if (count === 0) return current ?? ['fine', 'No job is waiting'];
-  const plainWait = plain ? plain.at - plain.readyAt : 0;
+  const plainWait = plain?.least ?? 0;
   const otherWait = other ? other.at - other.readyFrom : 0;
   const sample = `${count === 1 ? 'one job' : quantity(count, 'job')} that started in the last ${sampledSpan(queue)}`;
-  const lateness = max(queue.activity.lateStarts, latenessOf) ?? 0;
-  if (lateness > PROMPT_WAIT) return ['unknown', `A recent job started ${duration(lateness)} late`];
-  if (otherWait > PROMPT_WAIT) return uncertain(otherWait);
+  const [latest] = queue.activity.lateStarts;
+  if (latest && latest.least > PROMPT_WAIT) return ['unknown', `A recent job started ${formatWait(latest)} late`];
+  if (otherWait > PROMPT_WAIT)
+    return ['unknown', `A job’s due time is uncertain, so it may have waited up to ${duration(otherWait)}`];
   if (hasUnknown)
     return current
       ? ['fine', `${current[1]}, though not every wait is known for the ${sample}`]
@@ -34,19 +36,8 @@ export function sampledSpan({ now, activity: { waits } }: ObservedQueue): string
 }
 
 function measureCurrentWait(queue: ObservedQueue): Reading {
-  const { now, activity } = queue;
-  const value = `The oldest job has waited ${duration(activity.longestWait)}`;
+  const { knownWait, meanRun } = queue.activity;
+  const value = `The oldest job has waited ${formatWait(knownWait)}`;
   if (!isPrompt(queue)) return [isLongWait(queue) ? 'worrying' : 'unknown', value];
-  // The hash of a retried job doesn’t say when it became ready again, and a busy queue’s events cover only seconds.
-  const retried = readyJobs(queue).find(({ queuedAt, processedOn }) => !queuedAt && processedOn);
-  if (retried && isLongWait(queue, now - retried.processedOn!))
-    return ['unknown', `A retried job has waited for up to ${duration(now - retried.processedOn!)}`];
-  const delayed = readyJobs(queue).filter((job) => job.promotion ?? job.delay);
-  const most = max(delayed, (job) => waitOf({ at: now, job }, activity.events)?.most) ?? 0;
-  return isPromptWait(most, activity.meanRun) ? ['fine', value] : uncertain(most);
-}
-
-function uncertain(most: number): Reading {
-  const bound = most < Infinity ? `, so it may have waited up to ${duration(most)}` : '';
-  return ['unknown', `A job’s due time is uncertain${bound}`];
+  return [isPromptWait(knownWait.most, meanRun) ? 'fine' : 'unknown', value];
 }

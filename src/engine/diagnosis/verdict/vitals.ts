@@ -6,12 +6,13 @@ import { countEvents, filterEvents, FINISHES, STARTS } from '../facts/events.ts'
 import { dueTime, isObserved, latest } from '../facts/jobs.ts';
 import { memoryUse } from '../facts/server.ts';
 import type { Facts, ObservedQueue } from '../facts/types.ts';
+import { REACTION_TIME } from '../facts/waits.ts';
 import { duration, jobsAre } from '../format.ts';
 import type { Match } from '../rules/apply.ts';
 import { formatFlow } from '../rules/evidence.ts';
 import { currentOutcomes, haveAllFailed } from '../rules/failures.ts';
 import type { Sign } from '../rules/rule.ts';
-import { isPrompt, rateWait, REACTION_TIME } from '../rules/waiting.ts';
+import { isPrompt, rateWait } from '../rules/waiting.ts';
 import { measureWaits } from './promptness.ts';
 
 export interface Vital {

@@ -28,7 +28,7 @@ export function JobCards({ label, count, cards }: JobGroup): ReactNode {
   );
 }
 
-function JobEntry({ id, detail, state, faultTone, wait, lock }: Card): ReactNode {
+function JobEntry({ id, detail, state, faultTone, wait, bound, lock }: Card): ReactNode {
   // An ordinary space would collapse where the two parts meet.
   const characters = Array.from(id.replaceAll(/\s/g, '\u00A0'));
   return (
@@ -42,8 +42,9 @@ function JobEntry({ id, detail, state, faultTone, wait, lock }: Card): ReactNode
         <span>{faultTone ? <b data-tone={faultTone}>{detail}</b> : detail}</span>
       </JobCard>
       {wait !== undefined && <div className="item solid queue-wait" style={{ width: `${100 * wait}%` }} />}
+      {bound && <div className="queue-caption">{bound}</div>}
       {lock && (
-        <div className="queue-lock">
+        <div className="queue-caption">
           <svg viewBox="0 0 16 16" role="img" aria-label="Lock">
             <path d={`M2 7h9v7H2z${lock.isHeld ? 'M4 7V4.5a2.5 2.5 0 0 1 5 0V7' : 'M9 7V4a2.5 2.5 0 0 1 5 0v1'}`} />
           </svg>

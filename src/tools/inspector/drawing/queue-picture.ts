@@ -7,6 +7,8 @@ import { labelDueTime, shortDuration } from '#ui/keys/relative-time.ts';
 import {
   factsFromSnapshot,
   isAlarm,
+  duration,
+  isExactWait,
   isLocked,
   memberName,
   readyJobs,
@@ -25,6 +27,8 @@ export interface Card {
   readonly faultTone?: Tone | undefined;
   /** Its waiting time as a fraction of the longest. */
   readonly wait?: number;
+  /** The upper bound of a wait that isn’t known exactly. */
+  readonly bound?: string | undefined;
   readonly lock?: { readonly text: string; readonly isHeld: boolean };
 }
 
@@ -141,13 +145,15 @@ function findFault(diagnoses: readonly Diagnosis[], labels: Labels, jobId?: stri
   return { text: `${text}?`, tone: 'warning' };
 }
 
+const waited = (job: Job): number => job.wait!.least;
+
 function waitingGroups(queue: ObservedQueue, diagnoses: readonly Diagnosis[]): JobGroup[] {
   const { wait, paused, prioritized, 'waiting-children': parents } = queue.keys;
-  const waited = ({ readyAt = queue.now }: Job): number => Math.max(0, queue.now - readyAt);
   const longest = Math.max(MINUTE, ...readyJobs(queue).map(waited));
   const toWaiting = (label: string, key: Sample): JobGroup =>
     toGroup(label, key, diagnoses, { starved: 'starved', overtaken: 'overtaken' }, (job) => ({
-      detail: `waited ${shortDuration(waited(job))}`,
+      detail: `${isExactWait(job.wait!) ? 'waited' : 'at least'} ${shortDuration(waited(job))}`,
+      bound: isExactWait(job.wait!) || job.wait!.most === Infinity ? undefined : `up to ${duration(job.wait!.most)}`,
       state: 'waiting',
       wait: waited(job) / longest,
     }));

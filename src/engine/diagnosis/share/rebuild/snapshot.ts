@@ -1,6 +1,6 @@
 import { formatScore, parseDouble, toBytes, toText } from '#engine/redis/index.ts';
 import type { ServerFacts } from '../../parse/messages/server-facts.ts';
-import type { Promotion, Snapshot, SnapshotJob } from '../../snapshot/schema.ts';
+import type { Promotion, Snapshot, SnapshotJob, SnapshotStart } from '../../snapshot/schema.ts';
 import type { NumberKind, Policy } from './policy.ts';
 
 const SCRIPT_COMMAND =
@@ -53,6 +53,15 @@ export function rebuildSnapshot(snapshot: Snapshot, policy: Policy): Snapshot {
     hasProgress: source.hasProgress,
     progressAt: time(source.progressAt),
     failedChildren: count(source.failedChildren),
+  });
+  const lateStart = ({ runBefore: run, ...start }: SnapshotStart): SnapshotStart => ({
+    id: text('id', start.id),
+    at: start.at,
+    priority: count(start.priority),
+    longestGap: duration(start.longestGap),
+    runBefore: run && areTimes(run.from, run.to) ? { id: text('id', run.id), from: run.from, to: run.to } : undefined,
+    otherStarts: count(start.otherStarts),
+    overtakers: count(start.overtakers),
   });
   const key = (part: keyof typeof keys): typeof keys.wait => ({
     count: size(keys[part].count),
@@ -148,26 +157,12 @@ export function rebuildSnapshot(snapshot: Snapshot, policy: Policy): Snapshot {
       from: time(waits.from),
       // A wait that can’t be shared must not look prompt.
       hasUnknown: waits.hasUnknown || (plain && !hasPlainWait) || (other && !hasOtherWait) || undefined,
-      plain: hasPlainWait
-        ? {
-            id: text('id', plain.id),
-            at: plain.at,
-            readyAt: plain.readyAt,
-            isExact: plain.isExact,
-            longestGap: duration(plain.longestGap),
-          }
-        : undefined,
+      plain: hasPlainWait ? { ...lateStart(plain), readyAt: plain.readyAt, isExact: plain.isExact } : undefined,
       other: hasOtherWait ? { job: job(other.job), at: other.at, readyFrom: other.readyFrom } : undefined,
     },
     lateStarts: snapshot.lateStarts
       ?.filter((start) => areTimes(start.at, start.promotion.at))
-      .map(({ id, at, promotion: promoted, runBefore: run }) => ({
-        id: text('id', id),
-        at,
-        promotion: promotion(promoted),
-        runBefore:
-          run && areTimes(run.from, run.to) ? { id: text('id', run.id), from: run.from, to: run.to } : undefined,
-      })),
+      .map((start) => ({ ...lateStart(start), promotion: promotion(start.promotion) })),
     info: snapshot.info && rebuildServerFacts(snapshot.info, policy),
     databases: snapshot.databases?.flatMap((database) => count(database) ?? []),
     scan: scan && { queues: scan.queues.map((name) => text('queue', name)), truncated: scan.truncated },
