@@ -125,6 +125,47 @@ test('the sender keeps a harmless value by keyboard, for that value and that pro
   await colleague.close();
 });
 
+test('a downloaded .env opens as settings again, and its password has a box of its own', async ({ page }) => {
+  const settings = 'DB_PASSWORD = marmot12\nREDIS_CONN=cache.example:6380,password=Zebrafish42,ssl=True\n';
+  const program = `import 'dotenv/config';\nconsole.log(process.env.DB_PASSWORD, process.env.REDIS_CONN);`;
+  await page.goto('/lab/');
+  await expect(button(page, 'Run')).toBeEnabled();
+  await page.getByLabel('Open a file').setInputFiles([
+    { name: 'app.js', mimeType: 'text/plain', buffer: Buffer.from(program) },
+    { name: 'env', mimeType: 'application/octet-stream', buffer: Buffer.from(settings) },
+  ]);
+  await expect(page.getByRole('tab', { name: '.env' })).toBeVisible();
+  await button(page, 'Run').click();
+  await expect(page.locator('[data-lab-console]')).toContainText('marmot12', { timeout: 30_000 });
+  await button(page, 'Share').click();
+  await page.getByRole('checkbox', { name: 'Keep cache.…' }).check();
+  await expect(page.getByRole('checkbox', { name: 'Keep Zebraf…' })).not.toBeChecked();
+  const shared = contentsOf(await copyLink(page));
+  expect(shared).toContain('cache.example');
+  expect(shared).not.toMatch(/marmot12|Zebrafish42/);
+});
+
+test('a link that is shown because the clipboard is blocked is withdrawn when the program changes', async ({
+  page,
+}) => {
+  await page.goto('/lab/');
+  await expect(button(page, 'Run')).toBeEnabled();
+  await page.evaluate(() => void (navigator.clipboard.writeText = () => Promise.reject(new Error('blocked'))));
+  await openProgram(page, 'app.js', DECODER);
+  const link = page.getByLabel('Your browser blocked the clipboard');
+  for (const change of [
+    () => page.getByRole('textbox', { name: /^Code of/ }).fill('// Nothing is left.'),
+    () => openProgram(page, 'other.js', DECODER),
+  ]) {
+    await button(page, 'Share').click();
+    await button(page, 'Copy link').click();
+    await expect(link).toBeVisible();
+    await page.keyboard.press('Escape');
+    await change();
+    await expect(link).not.toBeAttached();
+  }
+});
+
 test('a long list of values scrolls inside the menu at 320 px, and ends by pointing to the download', async ({
   page,
 }) => {

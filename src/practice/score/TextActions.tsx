@@ -29,7 +29,11 @@ export function TextActions({
     <>
       <div className="score-actions">
         {children}
-        {problem ? <Button disabled>Copy link</Button> : <CopyText what="link" text={() => linkTo(tab, linkText)} />}
+        {problem ? (
+          <Button disabled>Copy link</Button>
+        ) : (
+          <CopyText what="link" text={() => linkTo(tab, linkText)} source={linkText} />
+        )}
         <Button
           disabled={source === 'opening'}
           onClick={

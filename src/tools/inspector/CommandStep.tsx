@@ -122,7 +122,7 @@ export function CommandStep({ form, nameRef, onEdit }: CommandStepProps): ReactN
                 Download script
               </Button>
             )}
-            <CopyText what="command" text={() => command} onCopied={() => setCopied(command)} />
+            <CopyText what="command" text={() => command} source={command} onCopied={() => setCopied(command)} />
             {shell === 'posix' && (
               <Button data-quiet data-early-press aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
                 {isExpanded ? 'Collapse' : 'Expand'}

@@ -61,9 +61,13 @@ export function SessionControls({
         {link === undefined ? (
           <span className="control-problem">This session is too long for a link. Copy it as a script instead.</span>
         ) : (
-          <CopyText what="link" text={() => whenSettled(session, (log) => addressOf(linkOf(log) ?? ''))} />
+          <CopyText
+            what="link"
+            text={() => whenSettled(session, (log) => addressOf(linkOf(log) ?? ''))}
+            source={link}
+          />
         )}
-        <CopyText what="as redis-cli script" text={() => whenSettled(session, simulation.script)} />
+        <CopyText what="as redis-cli script" text={() => whenSettled(session, simulation.script)} source={link} />
         <span className="control-label">The script recreates these keys on an empty server.</span>
       </Menu>
     </div>

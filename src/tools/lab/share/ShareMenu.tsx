@@ -51,7 +51,7 @@ export function ShareMenu({ spec, generation, onError }: ShareMenuProps): ReactN
   return (
     <Menu label="Share" onOpen={() => void prepare().catch(onError)}>
       {/* The key withdraws “Copied”, or the link that is shown instead, once it no longer matches the boxes. */}
-      <CopyText key={JSON.stringify([...kept])} what="link" text={createLink} />
+      <CopyText key={JSON.stringify([...kept])} what="link" text={createLink} source={spec} />
       <div className="control-label">
         <LeftOut
           findings={checked?.files === spec.files ? checked.findings : undefined}

@@ -484,3 +484,57 @@ await new Queue(process.env.QUEUE, { connection }).add('reset-password', {});`,
     expect(prepareFiles(shared.files)).toEqual({ files: shared.files, suspects: [], unlisted: 0, omissions: [] });
   });
 });
+
+describe('a word such as password anywhere in a name', () => {
+  test.each([
+    [`const PASSWORD_REDIS = '%';`, 'Tr0ub4dor&3'],
+    [`const PASSWORD_REDIS = '%';`, 'swordfish'],
+    [`const PASSWORD_REDIS = '%';`, 'redis-pass-2024'],
+    [`const API_KEY_SMS = '%';`, 'k7x2m9'],
+    [`const options = { passwordForReplica: '%' };`, 'marmot12'],
+    [`fetch('https://rates.example/latest.json?app_id=%&base=USD');`, '9f86d081884c7d659a2feaa0c55ad015'],
+  ])('is replaced and listed in %s', (code, secret) => {
+    const { files, suspects } = prepareFiles([{ name: 'main.js', source: code.replace('%', secret) }]);
+    expect(files[0].source).not.toContain(secret);
+    expect(suspects.map(({ value }) => value)).toEqual([secret]);
+  });
+
+  test.each([
+    `const PASSWORD_RESET = 'password-reset';`,
+    `const PASSWORD_EXPIRY = 'password-expiry-7d', API_KEY_USAGE = 'usage:api';`,
+    `const queues = { passwordReset: 'emails', secretRotation: 'rotate-secrets', shardKey: 'eu-1' };`,
+    `fetch('https://api.example/orders?since=2026-03-01T00%3A00%3A00Z&status=awaiting-confirmation');`,
+  ])('leaves %s as it is', (source) => {
+    expect(shareCode(source)).toBe(source);
+  });
+});
+
+describe('a password inside a value that is replaced whole', () => {
+  test.each([
+    ['REDIS_CONN', 'cache.example:6380,password=%,ssl=True', 'Zebrafish42'],
+    ['REDIS_CONN', 'cache.example:6380,password=%,ssl=True', '!x&1'],
+    ['REDIS_SECRET', 'Server=cache.example;Password=%;', 'Zebra fish'],
+    ['REDIS_CONN', 'host=cache.example password=% port=6379', 'Zebrafish42'],
+    ['REDIS_ARGS', '--appendonly yes --requirepass %', 'Zebrafish42'],
+    ['REDIS_SECRET', 'redis://:%@cache.example', 'Zebrafish42'],
+  ])('has its own box in %s=%s', (name, text, password) => {
+    const files = [
+      { name: '.env', source: `${name}=${text.replace('%', password)}` },
+      { name: 'main.js', source: `process.env.${name};` },
+    ];
+    const values = prepareFiles(files).suspects.map(({ value }) => value);
+    const share = (kept) => prepareFiles(files, new Set(kept)).files[0].source;
+    expect(values).toContain(password);
+    expect(share(values.filter((value) => value !== password))).not.toContain(password);
+    expect(share(values)).toBe(files[0].source);
+  });
+});
+
+test.each([
+  [`'hunter-one1', 'hunter-two2'`, ['hunter-o…', 'hunter-t…']],
+  [`'hunter22', 'hunter223'`, ['hunter22', 'hunter223']],
+  [`'${'Zebra7'.repeat(9)}a1', '${'Zebra7'.repeat(9)}b1'`, ['Zebra7…ebra7a…', 'Zebra7…ebra7b…']],
+])('tells apart the labels of %s, which are on one line', (values, labels) => {
+  const { suspects } = prepareFiles([{ name: 'main.js', source: `const passwords = [${values}];` }]);
+  expect(suspects.map(({ start }) => start)).toEqual(labels);
+});

@@ -8,7 +8,7 @@ import { TextScanner } from './secrets/text.ts';
 /** A value that is replaced unless the sender keeps it. */
 export interface SuspectValue {
   readonly value: string;
-  /** Its first few characters. */
+  /** Its first few characters, and any that tell it from the other values on its line. */
   readonly start: string;
   /** The file and line, counted from 1, where it is first replaced. */
   readonly file: string;
@@ -48,7 +48,7 @@ export function prepareFiles(originals: readonly ProgramFile[], kept: ReadonlySe
   const scanned = originals.map((file) => (isEnvFile(file) ? file.source : scanCode(file, scanner)));
 
   function clean(choices: Choices = new Map()): [Cleaned[], Placeholders] {
-    const placeholders = new Placeholders(scanner.markers, program, choices);
+    const placeholders = new Placeholders(scanner, program, choices);
     const cleaned = scanned.map((file, index) => {
       const write = placeholders.writerFor(originals[index]!.name);
       return typeof file === 'string' ? cleanSettings(file, isUsed, scanner, write) : cleanCode(file, scanner, write);
@@ -62,11 +62,23 @@ export function prepareFiles(originals: readonly ProgramFile[], kept: ReadonlySe
   const [withoutAny, { places }] = scanner.markers.size > known ? clean() : first;
   const choices = new Map([...places.keys()].map((value, index) => [value, index < MAX_LISTED && kept.has(value)]));
   const [cleaned] = kept.size > 0 ? clean(choices) : [withoutAny];
+  const listed = [...places]
+    .slice(0, MAX_LISTED)
+    .map(([value, { file, findLine }]) => ({ value, file, line: findLine() }));
   return {
     files: originals.map((file, index) => ({ ...file, source: cleaned[index]!.source })),
-    suspects: [...places]
-      .slice(0, MAX_LISTED)
-      .map(([value, { file, findLine }]) => ({ value, start: startOf(value), file, line: findLine() })),
+    suspects: listed.map((suspect) => {
+      const others = listed.filter(
+        ({ value, file, line }) => value !== suspect.value && file === suspect.file && line === suspect.line,
+      );
+      return {
+        ...suspect,
+        start: startOf(
+          suspect.value,
+          others.map(({ value }) => value),
+        ),
+      };
+    }),
     unlisted: Math.max(0, places.size - MAX_LISTED),
     omissions: cleaned.flatMap(({ dropped }, index) =>
       dropped.length > 0 ? { file: originals[index]!.name, what: dropped.join(', and ') } : [],
@@ -74,8 +86,16 @@ export function prepareFiles(originals: readonly ProgramFile[], kept: ReadonlySe
   };
 }
 
-function startOf(value: string): string {
-  const characters = Array.from(value.replace(/^(?:\s|\\[nr])+(?=\S)/, ''));
+const charactersOf = (value: string): string[] => Array.from(value.replace(/^(?:\s|\\[nr])+(?=\S)/, ''));
+
+function startOf(value: string, others: readonly string[]): string {
+  const characters = charactersOf(value);
   const length = prefixOf(value).length + SHOWN_CHARACTERS;
-  return characters.slice(0, length).join('') + (characters.length > length ? '…' : '');
+  const differences = others
+    .map(charactersOf)
+    .map((other) => [...characters, ''].findIndex((character, at) => character !== other[at]));
+  const end = Math.max(length, ...differences.map((at) => at + 1));
+  const shown = characters.slice(0, end);
+  if (end > length + 2 * SHOWN_CHARACTERS) shown.splice(length, end - length - SHOWN_CHARACTERS, '…');
+  return shown.join('') + (characters.length > end ? '…' : '');
 }

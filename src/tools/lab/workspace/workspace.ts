@@ -9,6 +9,7 @@ import { decodeLink } from '../share/link.ts';
 import { readFiles } from '#workbench/program/open-files.ts';
 import { readExampleName, readLink, setAddress } from './address.ts';
 import { ReplacementDetector } from './replacement.ts';
+import { nameSettingsFiles } from './settings-names.ts';
 import { DEFAULT_PROGRAM, INITIAL_STATE, type LabProgram, type WorkspaceState } from './state.ts';
 
 const SESSION_KEY = 'lab';
@@ -91,10 +92,12 @@ export class Workspace extends DraftSession<WorkspaceState> {
   openFiles(chosen: readonly File[]): void {
     const { spec } = this.getState();
     const duration = Math.max(spec.duration, DEFAULT_SETTINGS.duration);
-    const reading = readFiles(chosen).then((files) => ({
-      title: files[0]!.name,
-      spec: validateSpec({ ...spec, duration, files, faults: [] }),
-    }));
+    const reading = readFiles(chosen)
+      .then(nameSettingsFiles)
+      .then((files) => ({
+        title: files[0]!.name,
+        spec: validateSpec({ ...spec, duration, files, faults: [] }),
+      }));
     void this.#open(reading, () => this.save(this.getState().spec));
   }
 

@@ -16,6 +16,9 @@ export const SETTING: NamedValue = [
   (name, value) => isSecret(name, value) || (/^[\w-]+$/.test(value) && isKey(value)),
 ];
 
+/** A field of a connection string that is itself a secret. It is certainly not code, so it can hold any character. */
+export const FIELD: NamedValue = [/(?<=(?:^|[\s;,])([\w-]+)=)[^;,\n]+?(?=[;,\n]|\s+-*[\w-]+=|\s+-|$)/g, isSecret];
+
 export const NAMED_VALUES: readonly NamedValue[] = [
   // Code that was commented out, or JSON in a string.
   [/(?<=([\w-]+)\\?["']?\s*(?:[:=]|\|\||\?\?|[!=]==?)[\s/*]*\\?(["']))(?:(?!\\?\2)[^\n])+(?=\\?\2)/g, isSecretInCode],
@@ -25,7 +28,10 @@ export const NAMED_VALUES: readonly NamedValue[] = [
   // A URL's query.
   [
     /(?<=:\/\/\S{0,500}[?&]([\w-]+)=)[^\s"'`&#\\]+/g,
-    (name, value) => isSecret(name, value) || (/^(?:key|sig|signature)$/i.test(name) && hasGeneratedPart(value)),
+    (name, value) =>
+      isSecret(name, value) ||
+      isKey(value.replaceAll(/%[\dA-F]{2}/gi, ':')) ||
+      (/^(?:key|sig|signature)$/i.test(name) && hasGeneratedPart(value)),
   ],
   // A connection string, or a variable in front of a shell command.
   [/(?<=(?:^|[\s;,])([\w-]+)=)[\w+/][^\s;,&"'`()[\]\\]*(?![^\s;,&"'`\\])/g, isSecretInCode],

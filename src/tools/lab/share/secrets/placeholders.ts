@@ -1,6 +1,7 @@
 import { PLACEHOLDER } from '#lib/url-login.ts';
-import type { Markers, Secret } from './markers.ts';
+import type { Secret } from './markers.ts';
 import { withoutPrefix } from './shapes.ts';
+import type { TextScanner } from './text.ts';
 
 /**
  * Turns marked text into the text that is shared.
@@ -31,15 +32,15 @@ const LONG_KEY = 16;
 export class Placeholders {
   /** Where each value was first replaced. */
   readonly places = new Map<string, Place>();
-  readonly #markers: Markers;
+  readonly #scanner: TextScanner;
   readonly #choices: Choices;
   readonly #placeholders = new Map<string, string>();
   /** The numbers of the placeholders that the program already has. */
   readonly #taken: ReadonlySet<string>;
   #number = 0;
 
-  constructor(markers: Markers, program: string, choices: Choices) {
-    this.#markers = markers;
+  constructor(scanner: TextScanner, program: string, choices: Choices) {
+    this.#scanner = scanner;
     this.#choices = choices;
     this.#taken = new Set(program.match(NUMBERS));
   }
@@ -47,11 +48,17 @@ export class Placeholders {
   writerFor(file: string): Write {
     // Keeping one value must not give away another that is inside it.
     const isRefused = ({ value }: Secret): boolean => this.#choices.get(value) === false;
+    const { markers } = this.#scanner;
+    const list = ({ text, value }: Secret, findLine: () => number): string => {
+      if (this.places.has(value)) return '';
+      this.places.set(value, { file, findLine });
+      return markers.resolve(this.#scanner.parts(text), (part) => list(part, findLine));
+    };
     const write: Write = (marked, findLine) =>
-      this.#markers.resolve(marked, (secret) => {
+      markers.resolve(marked, (secret) => {
         const { text, value } = secret;
-        if (this.#choices.get(value)) return write(this.#markers.markCopies(text, isRefused), findLine);
-        if (!this.places.has(value)) this.places.set(value, { file, findLine: () => findLine(text) });
+        if (this.#choices.get(value)) return write(markers.markCopies(this.#scanner.parts(text), isRefused), findLine);
+        list(secret, () => findLine(text));
         return this.#placeholderFor(secret);
       });
     return write;

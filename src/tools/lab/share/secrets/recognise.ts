@@ -11,6 +11,8 @@ const QUALIFIER =
 const RESEMBLES_SECRET = /(?:by|com|sur)pass$/;
 /** The name of a job, such as `reset-password`. */
 const JOB_NAME = /(?:reset|forgot|change|update)_password$/;
+/** A name with one of these is about something that happens to a secret. */
+const EVENT = /reset|forgot|change|update|rotat|expir|revok|error|message/;
 const CREDENTIAL_WORD = /password|passwd|secret|api_?key/;
 /** A name with one of these words describes something else, as in `PASSWORD_RESET_QUEUE`. */
 const DESCRIPTION =
@@ -53,9 +55,21 @@ export function isSecret(name: string, value: string): boolean {
   return !(isWords && isPlainWords(value) && (repeatsName || JOB_NAME.test(snake)));
 }
 
-/** Code can also keep a Lua script or a package's version under a secret's name. */
-export const isSecretInCode = (name: string, value: string): boolean =>
-  isSecret(name, value) && !SCRIPT_OR_VERSION.test(value);
+/** Code can also keep a Lua script, a package's version or the name of a job under such a name. */
+export function isSecretInCode(name: string, value: string): boolean {
+  if (SCRIPT_OR_VERSION.test(value)) return false;
+  if (isSecret(name, value)) return true;
+  const snake = snakeCase(name);
+  return CREDENTIAL_WORD.test(snake) && isSecretSetting(name, value) && !namesJob(snake, value);
+}
+
+/** Whether a value reads like the name of a job, as in `PASSWORD_RESET = 'password-reset'`. */
+function namesJob(snake: string, value: string): boolean {
+  const echoesName = snake.split('_').some((word) => word.length > 2 && value.toLowerCase().includes(word.slice(0, 4)));
+  if (isPlainWords(value)) return echoesName || EVENT.test(snake);
+  // It can also have a number, as in `password-expiry-7d`.
+  return echoesName && EVENT.test(snake) && /^[a-z]+(?:[-_:.][a-z\d]+)+$/.test(value) && !hasGeneratedPart(value);
+}
 
 /** A settings file is where secrets live, so a weaker hint in the name is enough. */
 export function isSecretSetting(name: string, value: string): boolean {

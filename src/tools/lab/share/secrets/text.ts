@@ -1,7 +1,7 @@
 import { replaceLogins } from '#lib/url-login.ts';
 import { listIdWords, markKeys } from './keys.ts';
 import { Markers } from './markers.ts';
-import { NAMED_VALUES, PRIVATE_KEY, SETTING, type NamedValue } from './named-values.ts';
+import { FIELD, NAMED_VALUES, PRIVATE_KEY, SETTING, type NamedValue } from './named-values.ts';
 import { hasServicePrefix, isDistinctive, isKey } from './shapes.ts';
 
 /** The length of the shortest text that can hold a secret, such as `pw=a`. */
@@ -29,7 +29,7 @@ export class TextScanner {
    */
   string(text: string, isWanted = isDistinctive): string {
     if (text.length < MIN_TEXT) return text;
-    if (!this.#withoutNamed.has(text)) this.#withoutNamed.set(text, this.#markNamed(text));
+    if (!this.#withoutNamed.has(text)) this.#withoutNamed.set(text, this.#markNamed(text, PRIVATE_KEY));
     const marked = this.markers.markCopies(this.#withoutNamed.get(text)!, (secret) => isWanted(secret.text));
     return markKeys(marked, this.markers, this.#ids);
   }
@@ -51,7 +51,12 @@ export class TextScanner {
     );
   }
 
-  #markNamed(text: string): string {
+  /** Marks the logins and passwords inside a value that is replaced whole, so that the sender is asked about them too. */
+  parts(secret: string): string {
+    return /[=:\s]/.test(secret) ? this.#markNamed(secret, FIELD) : secret;
+  }
+
+  #markNamed(text: string, first: NamedValue): string {
     const withoutLogins = replaceLogins(
       text,
       (password) => {
@@ -62,7 +67,7 @@ export class TextScanner {
       },
       (user) => this.markers.markUser(user),
     );
-    return [PRIVATE_KEY, ...NAMED_VALUES].reduce((marked, named) => this.#markMatches(marked, named), withoutLogins);
+    return [first, ...NAMED_VALUES].reduce((marked, named) => this.#markMatches(marked, named), withoutLogins);
   }
 
   #markMatches(text: string, [pattern, isSecretValue]: NamedValue): string {
