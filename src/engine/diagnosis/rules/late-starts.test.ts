@@ -273,6 +273,14 @@ describe('every start in the sample', () => {
   });
 });
 
+/** Diagnoses a snapshot, and checks that its redacted copy gets the same verdict. */
+async function diagnoseTwice(program, at) {
+  const text = await simulateSnapshot(program, at);
+  const [sent, redacted] = [read(text), read(await shareText(text, 'paste', true))];
+  expect(redacted).toMatchObject({ verdict: sent.verdict, title: sent.title, fix: sent.fix, sign: sent.sign });
+  return sent;
+}
+
 const urgentTraffic = (options) => `${plainJobs(4, options, 'ms: 130')}
   const traffic = setInterval(() => queue.add('send', { ms: 130 }, { ${options} }), 125);`;
 
@@ -281,12 +289,6 @@ describe.each([
   ['a delayed job', 'delay: 1000'],
 ])('the wait of %s', (_, delay) => {
   const add = (options = '') => `await queue.add('digest', {}, { jobId: 'digest', ${options} ${delay} });`;
-  async function diagnoseTwice(program, at) {
-    const text = await simulateSnapshot(program, at);
-    const [sent, redacted] = [read(text), read(await shareText(text, 'paste', true))];
-    expect(redacted).toMatchObject({ verdict: sent.verdict, title: sent.title, fix: sent.fix, sign: sent.sign });
-    return sent;
-  }
 
   test.each(['priority: 1', ''])('is explained by the newer jobs that overtook it: %s', async (urgent) => {
     const program = `${add('priority: 10,')} ${urgentTraffic(urgent)} ${worker()} await sleep(75_000); clearInterval(traffic);`;
