@@ -1,4 +1,4 @@
-// A priority based on the arrival time limits how long a job can be overtaken.
+// A priority based on the time a job is ready limits how long a job can be overtaken.
 import { Queue, Worker } from 'bullmq';
 
 const connection = {
@@ -12,32 +12,41 @@ if (!/^course-.+-demo$/.test(queue.name)) {
 }
 await queue.obliterate({ force: true });
 
+// BullMQ gets the time from Date.now(), so a fake clock saves us the wait.
+function setClock(time) {
+  Date.now = () => Date.parse(`2026-01-01T${time}Z`);
+}
+
 // #region shown
 // Use your launch date. Every producer must use the same one.
 const EPOCH = Date.parse('2026-01-01T00:00Z');
 const PENALTY_MINUTES = { high: 0, low: 30 };
 
-function agedPriority(tier, now = Date.now()) {
-  const minutes = Math.floor((now - EPOCH) / 60_000);
+function agedPriority(tier, delay = 0) {
+  const readyAt = Date.now() + delay;
+  const minutes = Math.floor((readyAt - EPOCH) / 60_000);
   return 1 + minutes + PENALTY_MINUTES[tier]; // 0 means no priority.
 }
 
-async function addAt(time, tier) {
-  const now = Date.parse(`2026-01-01T${time}Z`);
-  await queue.add(tier, { time }, { priority: agedPriority(tier, now) });
+function add(name, tier, delay = 0) {
+  const priority = agedPriority(tier, delay);
+  return queue.add(name, { tier }, { delay, priority });
 }
 
-await addAt('09:00', 'low');
-await addAt('09:29', 'high');
-await addAt('09:31', 'high');
+setClock('08:00');
+await add('reminder', 'low', 75 * 60_000); // Due at 09:15.
+setClock('09:00');
+await add('export', 'low');
+setClock('09:29');
+await add('reset', 'high');
+setClock('09:31');
+await add('alert', 'high');
 // #endregion
 
 const worker = new Worker(queue.name, null, { connection });
-for (let i = 0; i < 3; i++) {
+for (let i = 0; i < 4; i++) {
   const job = await worker.getNextJob('token');
-  console.log(
-    `ran ${job.name}, added at ${job.data.time} with priority ${job.priority}`,
-  );
+  console.log(`ran ${job.name} (${job.data.tier}), priority ${job.priority}`);
   await job.moveToCompleted('done', 'token', false);
 }
 

@@ -699,7 +699,9 @@ const ORDER_AND_LIMITS: readonly Advice[] = [
       'note equal-scores': '`changePriority()`…a lower priority number',
       'note tier-past-2-21': 'Cap the priority at 2,097,151 before you call `changePriority()`',
       'note to-the-back-of-its-tier': '`job.changePriority({ priority: job.priority, lifo: true })`',
-      'lesson production/starvation': '`job.changePriority({ priority: 0, lifo: true })`',
+      // The cases for a job that uses ageing are in `ageing.slow.test.ts`.
+      'lesson production/starvation':
+        '`job.changePriority({ priority: 0, lifo: true })`…`changeDelay()` and `promote()`…the move has succeeded, call `job.changePriority(',
     },
     flow: orderFlow({ priority: 5 }, { priority: 5 }),
     async follow() {
