@@ -24,6 +24,8 @@ interface Props {
   readonly lines: readonly Answered[];
   /** Setup commands, folded away above the block. */
   readonly setup: readonly Answered[];
+  /** What its edits are stored under, instead of its position. */
+  readonly name?: string | undefined;
 }
 
 const sourceOf = (lines: readonly Answered[]): string =>
@@ -33,7 +35,7 @@ const MAX_CHARS = 20_000;
 const MAX_ROWS = 16;
 
 /** Editable commands and their replies. Each run starts from an empty database. */
-export function RedisBlock({ lines: initialLines, setup }: Props): ReactNode {
+export function RedisBlock({ lines: initialLines, setup, name }: Props): ReactNode {
   const code = sourceOf(initialLines);
   const before = sourceOf(setup);
   const editorId = useId();
@@ -87,7 +89,7 @@ export function RedisBlock({ lines: initialLines, setup }: Props): ReactNode {
   }
 
   return (
-    <div ref={block} className="redis-block" role="group" aria-label="Redis commands" translate="no">
+    <div ref={block} className="redis-block" data-name={name} role="group" aria-label="Redis commands" translate="no">
       <div className="redis-bar">
         {before ? <Setup lines={setup} /> : <p>Starts with an empty database</p>}
         {/* An early press asked for the editor, so it must not close one that a restore has opened. */}

@@ -24,9 +24,10 @@ export function readEdits(saved = ''): Edits | undefined {
 
 /** Reads every block's edits, and saves them when the reader leaves. Only the first call does anything. */
 export function keepEdits(): void {
-  for (const [index, block] of document.querySelectorAll('.redis-block').entries()) {
+  let position = 0;
+  for (const block of document.querySelectorAll<HTMLElement>('.redis-block')) {
+    const name = `commands:${location.pathname}:${block.dataset.name ?? position++}`;
     if (editsByBlock.has(block)) continue;
-    const name = `commands:${location.pathname}:${index}`;
     const edits = readEdits(keptText(name));
     editsByBlock.set(block, edits);
     keepOnLeave(name, () => JSON.stringify(editsByBlock.get(block)));
