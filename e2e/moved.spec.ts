@@ -92,6 +92,17 @@ for (const { release: name, path, commands, ...saved } of readList('blocks')) {
   });
 }
 
+test('edits stay with their own block of commands when another is added above it', async ({ page }) => {
+  await page.goto('/r4-03/');
+  await page.addInitScript(() =>
+    sessionStorage.setItem('commands:/r4-03/:1', `${location.href}\n{"text":"HGET priorities mine","replaced":[]}`),
+  );
+  await page.reload();
+  const block = page.getByRole('group', { name: 'Redis commands' }).filter({ hasText: 'HSET priorities' });
+  await wake(block);
+  await expect(block.getByRole('textbox')).toHaveValue('HGET priorities mine');
+});
+
 for (const { release: name, ...sizing } of readList('sizing')) {
   test(`restores the calculator's fields that ${name} saved`, async ({ page }) => {
     await page.goto('/production/capacity/');

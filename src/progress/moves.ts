@@ -379,7 +379,6 @@ export const MOVES: readonly Move[] = [
   { kind: 'heading', from: '/basics/#inside-bullmq', to: '#the-real-script' },
   { kind: 'heading', from: '/basics/#bullmq-echomq-and-key-prefixes', to: '#the-real-script' },
   { kind: 'heading', from: '/r4/#inside-bullmq', to: '#the-real-script' },
-  { kind: 'heading', from: '/r4/#in-echomq', to: '#the-real-script' },
   { kind: 'heading', from: '/r4-01/#inside-bullmq', to: '#the-real-script' },
   { kind: 'heading', from: '/r4-01/score-is-the-fire-time/#inside-bullmq', to: '#the-real-script' },
   { kind: 'heading', from: '/r4-01/zrangebyscore-promotion/#inside-bullmq', to: '#the-real-script' },

@@ -6,7 +6,14 @@ import { traceCard } from '../script-card/trace-card.ts';
 
 const FACTS = {
   basics: ['`emq:{queue}:…`', 'scripts are the queue’s protocol', 'ports that protocol', 'lexicographic order'],
-  'r4/index': ['Unix timestamp', '`-inf`', '0 0 WITHSCORES', 'a maximum', 'due time in the future'],
+  'r4/index': [
+    'Unix timestamp',
+    '`-inf`',
+    '0 0 WITHSCORES',
+    'a maximum',
+    'due time in the future',
+    'job queue for Elixir',
+  ],
   'r4-01/score-is-the-fire-time': [
     'addDelayedJob-6',
     'getDelayedScore',
@@ -24,6 +31,7 @@ const FACTS = {
     'each sweep to 1,000',
     '`wait` list (or to `prioritized`',
     'promoteDelayedJobs',
+    'EchoMQ.Scripts.promote/3',
     '(timestamp + 1) × 0x1000 − 1',
   ],
   'r4-01/sleep-until-the-head': ['getNextDelayedTimestamp', 'nextTimestamp / 0x1000', 'exact millisecond'],
@@ -84,7 +92,7 @@ async function readCard(mdx) {
   if (!card) return [];
   const { excerpts } = await traceCard(card);
   const lines = excerpts.flatMap((excerpt) => [excerpt.function, ...excerpt.statements.map(({ code }) => code)]);
-  return [card.file, card.echomq, card.echomqKeys, card.difference, ...lines];
+  return [card.file, card.echomq, card.difference, ...lines];
 }
 
 describe.each(Object.entries(FACTS))('%s', (lesson, facts) => {

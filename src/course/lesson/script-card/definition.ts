@@ -37,8 +37,6 @@ export interface CardDefinition extends Pick<Walkthrough, 'title' | 'file' | 'sc
   readonly excerpts: readonly CardExcerpt[];
   /** Pieces of Lua to colour like the values that they hold. */
   readonly tones?: Readonly<Record<string, Tone>>;
-  /** How EchoMQ names the script's keys. */
-  readonly echomqKeys?: string;
   /** Where EchoMQ gets a different result: a sentence that links to the explanation. */
   readonly difference?: string;
 }

@@ -108,7 +108,7 @@ export const LEVELS: readonly Level[] = [
     answer: 'now + seconds * 1000',
     invention: 'You have made a delayed queue, where the score is a due time. Retries and schedules work this way too.',
     inBullMq: 'BullMQ adds the current time for you. Its `delay` option is in milliseconds, not seconds.',
-    lesson: ['One sorted set, four uses', '/r4/'],
+    lesson: ['The sorted set as a clock', '/r4/'],
   },
   {
     id: 'level-5',

@@ -41,7 +41,6 @@ export const card: CardDefinition = {
       ],
     },
   ],
-  echomqKeys: 'EchoMQ names the counter `emq:{queue}:pc` with `EchoMQ.Keys.pc/1`, and passes it as `KEYS[9]`.',
   difference:
     'In [EchoMQ 1.3.0](/measured-on/#echomq), a bug [drops the priority of jobs added from Elixir](/r4-03/packing-two-keys/#negative-fractional-and-ignored-priorities).',
 };

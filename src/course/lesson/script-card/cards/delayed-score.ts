@@ -49,5 +49,4 @@ export const card: CardDefinition = {
       ],
     },
   ],
-  echomqKeys: 'EchoMQ names the set `emq:{queue}:delayed` with `EchoMQ.Keys.delayed/1`.',
 };

@@ -47,7 +47,6 @@ export const card: CardDefinition = {
       ],
     },
   ],
-  echomqKeys: 'EchoMQ names the set `emq:{queue}:prioritized` with `EchoMQ.Keys.prioritized/1`.',
   difference:
     'In [EchoMQ 1.3.0](/measured-on/#echomq), a bug [drops the priority of jobs added from Elixir](/r4-03/packing-two-keys/#negative-fractional-and-ignored-priorities).',
 };

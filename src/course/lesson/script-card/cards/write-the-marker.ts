@@ -44,7 +44,6 @@ export const card: CardDefinition = {
       ],
     },
   ],
-  echomqKeys: 'EchoMQ names the marker with `EchoMQ.Keys.marker/1`.',
   difference:
     'The worker in [EchoMQ 1.3.0](/measured-on/#echomq) doesn’t block on it, and [polls every 100 ms](#how-long-each-worker-waits) instead.',
 };

@@ -25,7 +25,7 @@ export const runLater: Step = {
     },
   ],
   lesson: { title: 'Delayed jobs', url: '/r4-01/' },
-  coreLesson: { title: 'One sorted set, four uses', url: '/r4/' },
+  coreLesson: { title: 'The sorted set as a clock', url: '/r4/' },
   hints: [
     'A sorted set keeps its members in order of score. Which score would put the next job first?',
     'Use the due time, `Date.now() + delay`, as the score. The jobs that are due are then those whose score is at most `Date.now()`.',

@@ -20,7 +20,7 @@ export const sleep: Step = {
     },
   ],
   lesson: { title: 'Sleep until the head is due', url: '/r4-01/sleep-until-the-head/' },
-  coreLesson: { title: 'One sorted set, four uses', url: '/r4/' },
+  coreLesson: { title: 'The sorted set as a clock', url: '/r4/' },
   hints: [
     'The answer is already in Redis. It is the score of the head of your sorted set.',
     'Ask by rank instead of by score, so that it makes no difference whether the job is due.',
