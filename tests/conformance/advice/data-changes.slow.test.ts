@@ -689,6 +689,7 @@ const ORDER_AND_LIMITS: readonly Advice[] = [
     says: {
       'note promote-jobs-forgets': '`job.promote()` on each job…Skip jobs that have a `repeatJobKey`',
       'lesson r4-01/promote-one-by-name': 'Call `job.promote()`',
+      'lesson r4-01/zrangebyscore-promotion': '`job.promote()`',
     },
     flow: orderFlow({}, { delay: DAY }),
     follow: async () => loadRecipe('fix-promote-each')(app.queue),
