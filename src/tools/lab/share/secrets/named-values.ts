@@ -17,7 +17,7 @@ export const SETTING: NamedValue = [
 ];
 
 /** A field of a connection string that is itself a secret. It is certainly not code, so it can hold any character. */
-export const FIELD: NamedValue = [/(?<=(?:^|[\s;,])([\w-]+)=)[^;,\n]+?(?=[;,\n]|\s+-*[\w-]+=|\s+-|$)/g, isSecret];
+export const FIELD: NamedValue = [/(?<=(?:^|[\s;,])([\w-]+)=)[^;,\n]+?(?=[;,\n]|\s(?:-|[\w-]{1,50}=)|$)/g, isSecret];
 
 export const NAMED_VALUES: readonly NamedValue[] = [
   // Code that was commented out, or JSON in a string.
