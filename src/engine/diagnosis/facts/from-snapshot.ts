@@ -4,7 +4,7 @@ import { toBytes } from '#engine/redis/index.ts';
 import type { Snapshot, SnapshotJob } from '../snapshot/schema.ts';
 import { deriveActivity } from './activity.ts';
 import { dueTime, isLocked, latest, pendingJobs } from './jobs.ts';
-import type { Facts, Job, KeyFacts, ObservedQueue, QueueFacts, Scheduler, Wait } from './types.ts';
+import type { Facts, Job, KeyFacts, ObservedQueue, QueueFacts, Scheduler } from './types.ts';
 import { inferPromotion, originalDueTime, waitOf } from './waits.ts';
 
 export function factsFromSnapshot(snapshot: Snapshot): Facts & { readonly queue: ObservedQueue } {
@@ -22,7 +22,7 @@ export function factsFromSnapshot(snapshot: Snapshot): Facts & { readonly queue:
       stalls: source.stc,
     };
     const wait = waitOf({ at: now, job }, events, false) ?? { least: 0, most: 0 };
-    return { ...job, wait, readyAt: now - estimateWait(job, wait, now, events) };
+    return { ...job, wait, readyAt: readySince(job, now - wait.least, events) };
   }
   function toDelayed(job: Job): Job {
     const readyAt = dueSince(job, events);
@@ -93,10 +93,10 @@ function toScore(text: string): number {
 }
 
 /** Few jobs are ever moved, so a first run probably became ready when it was due. Bull has only its hashes to go by. */
-function estimateWait(job: Job, { least, most }: Wait, now: number, events: Snapshot['events']): number {
-  const isUnmoved = !job.promotion && !job.processedOn && !job.attempts && !job.isParent;
-  const isLikely = events.oldest === undefined || (isUnmoved && now - most === originalDueTime(job));
-  return isLikely && most < Infinity ? most : least;
+function readySince(job: Job, readyBy: number, events: Snapshot['events']): number {
+  const isUnmoved = !job.promotion && !job.attempts && !job.isParent && !(job.delay && job.queuedAt);
+  const isLikely = events.oldest === undefined || (isUnmoved && !job.processedOn);
+  return Math.min(readyBy, (isLikely ? (job.processedOn ?? originalDueTime(job)) : undefined) ?? readyBy);
 }
 
 /** When a job in `delayed` began to wait. It can be added with a due time that has already passed. */

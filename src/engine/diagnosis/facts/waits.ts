@@ -55,17 +55,18 @@ export function waitOf({ at, job }: Start, events: Snapshot['events'], hasStarte
     return waitBetween(at, queuedAt, hasStarted ? queuedAt : Math.min(queuedAt, addedReadyAt ?? queuedAt));
   // The job was queued before the sampled events, so only its hash is left.
   const last = Math.min(at, events.oldest ?? at);
-  return addedReadyAt === undefined
-    ? waitBetween(at, last, earliest(last))
-    : waitBetween(at, Math.min(last, addedReadyAt));
+  if (addedReadyAt !== undefined) return waitBetween(at, Math.min(last, addedReadyAt));
+  // It may have been promoted as soon as it was added, which leaves no trace in its hash.
+  return waitBetween(at, last, hasStarted ? earliest(last) : Math.min(last, lastAttempt ?? timestamp ?? -Infinity));
 }
 
-/** Reads a start that the script listed. Only the job in `waits.other` has an upper bound for a wait that isn’t exact. */
+/** Reads a start that the script listed. The snapshot has the hash of only one such job, in `waits.other`. */
 export function readLateStart(start: ListedStart, { waits }: Snapshot): LateStart {
   const { id, at, runBefore: run } = start;
   const readyAt = 'readyAt' in start ? start.readyAt : Math.min(start.promotion.at, start.promotion.dueAt ?? Infinity);
   const isExact = 'readyAt' in start ? start.isExact : start.promotion.dueAt !== undefined;
-  const bound = waits?.other?.job.id === id && waits.other.at === at ? waits.other.readyFrom : -Infinity;
+  const addedAt = waits?.other?.job.id === id ? waits.other.job.timestamp : undefined;
+  const bound = Math.min(readyAt, latest([addedAt, 'promotion' in start ? start.promotion.sweptAt : undefined]));
   // Earlier scripts measure no gap for a delayed job, but any start would have promoted it.
   const gapEnd = start.longestGap === undefined && 'promotion' in start ? start.promotion.at : undefined;
   return {

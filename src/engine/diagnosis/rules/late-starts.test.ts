@@ -329,6 +329,10 @@ describe.each([
 
 test.each([
   ['promoted', `await (await queue.add('digest', {}, { priority: 9, delay: 3_600_000 })).promote();`],
+  [
+    'promoted before a delay that has since ended',
+    `await (await queue.add('digest', {}, { priority: 9, delay: 60_000 })).promote();`,
+  ],
   ['moved', `await (await queue.add('digest', {}, { priority: 9, delay: 3_600_000 })).changeDelay(100);`],
   [
     'retried',
@@ -345,6 +349,12 @@ test.each([
   const expected = { id: 'starved', evidence: bounds, sign: { value: bounds } };
   expect(read(text)).toMatchObject(expected);
   expect(read(await shareText(text, 'paste', true))).toMatchObject(expected);
+});
+
+test('the upper bound of a late start allows for a job having been promoted early', async () => {
+  const program = `await (await queue.add('digest', {}, { priority: 9, delay: 50_000 })).promote();
+    ${urgentTraffic('priority: 1')} ${worker()} await sleep(75_000); clearInterval(traffic);`;
+  expect((await diagnose(program, 85 * SECOND)).sign.value).toMatch(/at least \d+ s \(and up to 1 min [12]\d s\)/);
 });
 
 test('a late start from the previous script is still explained by the long job before it', async () => {
