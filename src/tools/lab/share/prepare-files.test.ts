@@ -501,6 +501,7 @@ describe('a word such as password anywhere in a name', () => {
 
   test.each([
     `const PASSWORD_RESET = 'password-reset';`,
+    `const EVENT_SECRET_READ = 'audit.vault.v1', apiKeyCounterKey = ['metrics', id].join(':');`,
     `const PASSWORD_EXPIRY = 'password-expiry-7d', API_KEY_USAGE = 'usage:api';`,
     `const queues = { passwordReset: 'emails', secretRotation: 'rotate-secrets', shardKey: 'eu-1' };`,
     `fetch('https://api.example/orders?since=2026-03-01T00%3A00%3A00Z&status=awaiting-confirmation');`,
