@@ -12,7 +12,7 @@ const speechOf = (figure: Locator): Locator => figure.getByRole('status');
 test('a command is followed by its reply, and neither is inside a status', async ({ page }) => {
   await page.goto(FIFO);
   const block = page.getByRole('group', { name: 'Redis commands' }).first();
-  expect(await block.ariaSnapshot()).toMatch(/INCR counter \(integer\) 1 > ZADD jobs 101 zeta/);
+  expect(await block.ariaSnapshot()).toMatch(/INCR pc \(integer\) 1 > ZADD jobs 101 zeta/);
   await expect(page.getByRole('status').filter({ hasText: /INCR|ZADD/ })).toHaveCount(0);
 });
 
