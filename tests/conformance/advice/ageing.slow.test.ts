@@ -79,6 +79,21 @@ describe.each(BULLMQ_VERSIONS)('ageing on BullMQ $version', ({ bullmq }) => {
     expect((await take()).name).toBe(first);
   });
 
+  test('changePriority() leaves a running job alone, and throws once the job has been removed', async () => {
+    const { queue, agedPriority, take } = await open();
+    const job = await queue.add(
+      'high',
+      {},
+      { delay: DAY, priority: agedPriority('high', DAY), removeOnComplete: true },
+    );
+    await job.promote();
+    const running = await take();
+    await job.changePriority({ priority: agedPriority('high') });
+    expect(await queue.getJobCounts('active', 'prioritized')).toEqual({ active: 1, prioritized: 0 });
+    await running.moveToCompleted('done', 'token', false);
+    await expect(job.changePriority({ priority: agedPriority('high') })).rejects.toThrow('Missing key');
+  });
+
   test('refuses a delay that reaches the limit in add(), but not in changePriority()', async () => {
     const { queue, add, move } = await open();
     await expect(add('late', 'low', 4 * 365 * DAY)).rejects.toThrow('Priority should be between');
