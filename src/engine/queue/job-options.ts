@@ -21,7 +21,7 @@ export interface JobOptions {
   readonly backoff?: Backoff | number;
 }
 
-/** Whether the job's hash could be one of the queue's own keys. A scheduler's run has an id of the last form. */
+/** Whether the job's hash could be one of the queue's own keys. Only a scheduler's run may begin with `repeat:`. */
 const isReserved = (id: string): boolean =>
   Object.hasOwn(MAIL, id) || /^(?:priority$|(?:metrics|de|dn):|repeat:(?![^:]*:\d{13}$))/.test(id);
 

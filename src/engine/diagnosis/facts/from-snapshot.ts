@@ -94,9 +94,9 @@ function toScore(text: string): number {
 
 /** Few jobs are ever moved, so a first run probably became ready when it was due. Bull has only its hashes to go by. */
 function readySince(job: Job, readyBy: number, events: Snapshot['events']): number {
-  const isUnmoved = !job.promotion && !job.attempts && !job.isParent && !(job.delay && job.queuedAt);
-  const isLikely = events.oldest === undefined || (isUnmoved && !job.processedOn);
-  return Math.min(readyBy, (isLikely ? (job.processedOn ?? originalDueTime(job)) : undefined) ?? readyBy);
+  const wasRequeued = job.promotion || job.processedOn || job.attempts || job.isParent || (job.delay && job.queuedAt);
+  if (wasRequeued && events.oldest !== undefined) return readyBy;
+  return Math.min(readyBy, job.processedOn ?? originalDueTime(job) ?? readyBy);
 }
 
 /** When a job in `delayed` began to wait. It can be added with a due time that has already passed. */

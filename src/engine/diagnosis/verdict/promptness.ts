@@ -18,8 +18,8 @@ export function measureWaits(queue: ObservedQueue): Reading {
   const plainWait = plain?.least ?? 0;
   const otherWait = other ? other.at - other.readyFrom : 0;
   const sample = `${count === 1 ? 'one job' : quantity(count, 'job')} that started in the last ${sampledSpan(queue)}`;
-  const [latest] = queue.activity.lateStarts;
-  if (latest && latest.least > PROMPT_WAIT) return ['unknown', `A recent job started ${formatWait(latest)} late`];
+  const [worst] = queue.activity.lateStarts;
+  if (worst && worst.least > PROMPT_WAIT) return ['unknown', `A recent job started ${formatWait(worst)} late`];
   if (otherWait > PROMPT_WAIT)
     return ['unknown', `A job’s due time is uncertain, so it may have waited up to ${duration(otherWait)}`];
   if (hasUnknown)
