@@ -9,9 +9,9 @@ const report = process.env.VITEST_JSON_OUTPUT_FILE;
 
 const TEST_FILES = ['{src,scripts,tests,bench}/**/*.test.ts', 'examples/starter/test/**/*.test.js'];
 
-/** Calls that patch globals or reset modules. `createRedis` patches Node's timers and sockets, and `Both` the clock. */
+/** Calls that patch globals or reset modules. `createRedis` patches Node's timers and sockets, and the others the clock. */
 const PATCHES =
-  /\bvi\s*\.(?:mock|doMock|resetModules|stub\w+|spyOn|useFakeTimers|setSystemTime)\(|\b(?:createRedis|Both\.start)\(/;
+  /\bvi\s*\.(?:mock|doMock|resetModules|stub\w+|spyOn|useFakeTimers|setSystemTime)\(|\b(?:createRedis|startOnFakeClock|Both\.start)\(/;
 
 const needsOwnProcess = (file: string): boolean =>
   file.startsWith('src/engine/testing/') || PATCHES.test(readFileSync(new URL(file, import.meta.url), 'utf8'));

@@ -1,5 +1,5 @@
 // After a 429, the queue waits for Retry-After and runs the job again without using an attempt.
-import { Queue, Worker } from 'bullmq';
+import { DelayedError, Queue, Worker } from 'bullmq';
 
 const connection = {
   host: process.env.REDIS_HOST ?? '127.0.0.1',
@@ -16,19 +16,25 @@ const statuses = [429, 200];
 async function callApi() {
   const status = statuses.shift();
   console.log(`the API replies ${status}`);
-  return { status, headers: new Map([['retry-after', '1']]) };
+  const headers = new Map([['retry-after', '1']]);
+  return { ok: status === 200, status, headers };
 }
 
 // #region shown
-await queue.setGlobalRateLimit(100, 60_000); // 100 jobs a minute
+await queue.setGlobalRateLimit(3, 2000); // About 90 jobs a minute.
 
-async function handler() {
-  const response = await callApi();
-  if (response.status === 429) {
-    const seconds = Number(response.headers.get('retry-after')) || 30;
-    await queue.rateLimit(seconds * 1000);
-    throw Worker.RateLimitError();
-  }
+async function handler(job, token) {
+  const { ok, status, headers } = await callApi(job.data);
+  if (ok) return;
+  // Each API has its own way to say this.
+  const isOneRecipient = headers.get('limit-scope') === 'recipient';
+  if (status !== 429 || isOneRecipient) throw new Error(`Status ${status}`);
+
+  const pause = Math.ceil(Number(headers.get('retry-after')) || 30) * 1000;
+  await queue.rateLimit(pause);
+  if (job.attemptsStarted < 5) throw Worker.RateLimitError();
+  await job.moveToDelayed(Date.now() + 10 * pause, token);
+  throw new DelayedError();
 }
 
 const worker = new Worker(queue.name, handler, { connection });
