@@ -9,6 +9,6 @@ export function connectionOptions(server) {
       commandTimeout: 5000,
     },
     // With ioredis 6 or later, add socketTimeout: 30_000 here.
-    worker: { ...server, reconnectOnError },
+    worker: { ...server, reconnectOnError, maxRetriesPerRequest: null },
   };
 }

@@ -16,7 +16,7 @@ export const CLIENT_OPTIONS = {
     title: 'A worker’s connection needs `maxRetriesPerRequest: null`.',
     cause:
       'A worker has to keep retrying until Redis is back, but this client abandons commands after a limited number of retries.',
-    fix: 'Create the client with `maxRetriesPerRequest: null`, or pass plain connection options instead.',
+    fix: 'Create the client with `maxRetriesPerRequest: null`. If you give a worker plain connection options, set it there too.',
     lesson: LESSONS.retriesOption,
   },
   'bull-client-options': {
