@@ -18,14 +18,16 @@ function setClock(time) {
 }
 
 // #region shown
-// Use your launch date. Every producer must use the same one.
+// Use a past date. Every producer must use the same one.
 const EPOCH = Date.parse('2026-01-01T00:00Z');
 const PENALTY_MINUTES = { high: 0, low: 30 };
 
 function agedPriority(tier, delay = 0) {
   const readyAt = Date.now() + delay;
   const minutes = Math.floor((readyAt - EPOCH) / 60_000);
-  return 1 + minutes + PENALTY_MINUTES[tier]; // 0 means no priority.
+  const priority = 1 + minutes + PENALTY_MINUTES[tier]; // 0 means no priority.
+  if (priority >= 1 && priority <= 2_097_151) return priority;
+  throw new RangeError(`Priority ${priority} is out of range. Check EPOCH.`);
 }
 
 function add(name, tier, delay = 0) {

@@ -585,7 +585,8 @@ const HANDLERS: readonly Advice[] = [
   {
     title: 'jobs back off after a 429',
     says: {
-      'note rate-limit-429': '`queue.rateLimit(ms)` and then throw',
+      // Postponing a refused job is in `rate-limits.slow.test.ts`.
+      'note rate-limit-429': '`queue.rateLimit(ms)` and then throw…postpone it with `job.moveToDelayed()`',
       'note rate-limited-tie': '`queue.rateLimit()` first',
     },
     follow: () =>
@@ -702,7 +703,7 @@ const ORDER_AND_LIMITS: readonly Advice[] = [
       'note to-the-back-of-its-tier': '`job.changePriority({ priority: job.priority, lifo: true })`',
       // The cases for a job that uses ageing are in `ageing.slow.test.ts`.
       'lesson production/starvation':
-        '`job.changePriority({ priority: 0, lifo: true })`…`changeDelay()` and `promote()`…the move has succeeded, call `job.changePriority(',
+        '`job.changePriority({ priority: 0, lifo: true })`…`changeDelay()`, `promote()` and a handler’s `moveToDelayed()`…Then move the job, and call `job.changePriority(',
     },
     flow: orderFlow({ priority: 5 }, { priority: 5 }),
     async follow() {
@@ -749,7 +750,7 @@ const ORDER_AND_LIMITS: readonly Advice[] = [
       'lesson r4-02/start-to-start': '`setGlobalConcurrency(1)`',
       'lesson r4-03/fifo-within-a-tier': '`setGlobalConcurrency(1)`',
       'note one-at-a-time': '`queue.setGlobalConcurrency(1)`',
-      'note rate-limit-429': '`queue.setGlobalRateLimit(100, 60_000)`',
+      'note rate-limit-429': '`queue.setGlobalRateLimit(3, 2000)`',
       'rule limits':
         '`queue.setGlobalConcurrency()`…`queue.removeGlobalConcurrency()`…`queue.setGlobalRateLimit()`…`queue.removeGlobalRateLimit()`',
     },
@@ -915,6 +916,7 @@ const WRITE =
 const MENTIONS: Readonly<Record<string, readonly string[]>> = {
   'lesson production/memory': ['drain', 'obliterate'],
   'lesson production/monitoring': ['changeDelay'],
+  'lesson production/starvation': ['promoteJobs'],
   'lesson r4-01/promote-one-by-name': ['promoteJobs'],
   'note busy': ['drain', 'clean'],
   'note completed-by-hand': ['moveToCompleted', 'moveToFailed'],
