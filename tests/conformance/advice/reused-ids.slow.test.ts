@@ -1,0 +1,40 @@
+/** A booking's reminder is sent, the booking is moved and moved back, and its job's id is freed each time. */
+import { Queue, Worker } from 'bullmq';
+import { readFileSync } from 'node:fs';
+import { expect } from 'vitest';
+import { direct, test, until } from '../../helpers/deployment.ts';
+import { ADVICE_TEXT } from './advice-text.ts';
+
+const KEYS = {
+  'the id': ({ id }) => id,
+  'the id and the appointment’s time': ({ id, data }) => `${id}-${data.time}`,
+  'the id and the revision': ({ id, data }) => `${id}-${data.revision}`,
+};
+
+test.for([
+  ['the id', ['09:00']],
+  ['the id and the appointment’s time', ['09:00', '14:00']],
+  ['the id and the revision', ['09:00', '14:00', '09:00']],
+])('with %s as the key, the provider delivers %j', async ([key, expected], { app }) => {
+  const connection = direct(await app.server());
+  const delivered = new Map();
+  async function handler(job) {
+    delivered.getOrInsert(KEYS[key](job), job.data.time);
+    if (job.attemptsMade === 0) throw new Error('The reply was lost');
+  }
+  const queue = app.own(new Queue('mail', { connection }), (client) => client.close());
+  app.own(new Worker('mail', handler, { connection }), (worker) => worker.close());
+
+  for (const [revision, time] of ['09:00', '14:00', '09:00'].entries()) {
+    await queue.remove('booking-42');
+    const job = await queue.add('remind', { revision, time }, { jobId: 'booking-42', attempts: 2 });
+    await until(() => job.isCompleted());
+  }
+  expect([...delivered.values()]).toEqual(expected);
+});
+
+test('the note that frees an id and the starter both ask for a new key with a revision number', () => {
+  for (const text of [ADVICE_TEXT.get('note same-jobid'), readFileSync('examples/starter/src/worker.js', 'utf8')]) {
+    expect(text).toMatch(/A new message needs a new.*revision number/s);
+  }
+});
