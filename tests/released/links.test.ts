@@ -12,8 +12,8 @@ const DRAWING_ONLY = /^(?:claimed|KEYS|(?:worker|run by) [A-C]|worker-[12]|payme
 const DRAWN_WITH_A_GAP = '?same-millisecond-band=';
 
 const RULE =
-  'A released link must replay to the same keys, so a scenario keeps its actions and its starting data. Undo that change, ' +
-  'and use a new action or opening instead: see docs/compatibility.md#changing-a-figures-starting-data. If BullMQ changed, list the link in superseded.ts. Never edit the record';
+  'A released link must replay the same actions on the same starting data, with today’s BullMQ. If BullMQ’s behaviour changed, list the link in superseded.ts. ' +
+  'If you changed a scenario, undo that and use a new action or opening instead: see docs/compatibility.md#changing-a-figures-starting-data. Never edit the record';
 
 function expectKeys(opened: Opened, recorded: readonly string[], describeKey = describeLike): void {
   const keys = recorded.filter((key) => !DRAWING_ONLY.test(keyName(key)));

@@ -157,7 +157,7 @@ export const incident: Incident<readonly Parcel[]> = {
         findOvertakes(parcels, ({ nextInWaitAt }) => (nextInWaitAt === undefined ? [] : [nextInWaitAt])),
         'The release never put an economy parcel ahead of a more urgent one.',
         ({ at, taken, skipped }) =>
-          `During the release at ${formatTime(at, 'second')}, ${describe(taken)} was next in the \`wait\` list, ahead of ${describe(skipped)}. A packer that became free at that moment would have taken it, so restoring its priority afterwards is too late.`,
+          `During the release at ${formatTime(at, 'second')}, ${describe(taken)} was next in the \`wait\` list, ahead of ${describe(skipped)}. A packer that became free at that moment would have taken it, so it must not be in \`wait\` even briefly.`,
         ({ taken, at }) => identify(taken, at),
       ),
       expectNoJobs(
