@@ -1,6 +1,6 @@
 /** The recommended worker and the shutdown recipe, at many moments of outages that last minutes. */
 import { EventEmitter } from 'node:events';
-import { beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { MINUTE } from '#lib/time.ts';
 import { BULLMQ_VERSIONS } from '../../helpers/lived-in-queue.ts';
 import { loadFunction, loadRecipe, readRecipe } from '../../helpers/recipe.ts';
@@ -11,10 +11,8 @@ const connectionOptions = loadRecipe('connection-settings');
 const MOMENTS = [0, 1000, 3000, 5000, 10_000, 30_000, 300_000];
 
 // ioredis logs the errors of a connection that BullMQ reopens after close().
-beforeAll(() => {
-  const log = vi.spyOn(console, 'error').mockImplementation(() => {});
-  return () => log.mockRestore();
-});
+beforeAll(() => void vi.spyOn(console, 'error').mockImplementation(() => {}));
+afterAll(() => vi.restoreAllMocks());
 
 /** Sends the recipe a SIGTERM, and returns its `process.exit`. */
 function shutDown(worker) {
