@@ -33,7 +33,7 @@ async function handler(job, token) {
   const pause = Math.ceil(Number(headers.get('retry-after')) || 30) * 1000;
   await queue.rateLimit(pause);
   if (job.attemptsStarted < 5) throw Worker.RateLimitError();
-  await job.moveToDelayed(Date.now() + 10 * pause, token);
+  await job.moveToDelayed(Date.now() + job.attemptsStarted * pause, token);
   throw new DelayedError();
 }
 

@@ -33,6 +33,18 @@ test.for([
   expect([...delivered.values()]).toEqual(expected);
 });
 
+test('a running job’s id can’t be freed, so only a new id gets another reminder sent', async ({ app }) => {
+  const connection = direct(await app.server());
+  const queue = app.queue(connection);
+  const worker = app.own(new Worker('mail', null, { connection }), (client) => client.close());
+  await queue.add('first', {}, { jobId: 'booking-42' });
+  await worker.getNextJob('token');
+  expect(await queue.remove('booking-42')).toBe(0);
+  await queue.add('same id', {}, { jobId: 'booking-42' });
+  await queue.add('new id', {}, { jobId: 'booking-42-2' });
+  expect((await queue.getWaiting()).map(({ name }) => name)).toEqual(['new id']);
+});
+
 test('the note that frees an id and the starter both ask for a new key with a revision number', () => {
   for (const text of [ADVICE_TEXT.get('note same-jobid'), readFileSync('examples/starter/src/worker.js', 'utf8')]) {
     expect(text).toMatch(/A new message needs a new.*revision number/s);
