@@ -2,13 +2,18 @@
 import { onTestFinished, vi } from 'vitest';
 import { createRedis } from '#engine/testing/index.ts';
 
+interface Client {
+  on(event: 'error', listener: () => void): unknown;
+  close(force: boolean): Promise<void>;
+}
+
 export const tick = (ms: number): Promise<unknown> => vi.advanceTimersByTimeAsync(ms);
 
 /** Starts a server for this test. `own` silences a queue's or worker's errors, and closes it when the test ends. */
 export function startOnFakeClock() {
   vi.useFakeTimers();
   const redis = createRedis();
-  const clients = [];
+  const clients: Client[] = [];
   onTestFinished(async () => {
     // A client can't close gracefully until it has reconnected.
     await redis.start();
@@ -19,8 +24,9 @@ export function startOnFakeClock() {
     await redis.close();
     vi.useRealTimers();
   });
-  function own(client) {
-    clients.push(client.on('error', () => {}));
+  function own<T extends Client>(client: T): T {
+    client.on('error', () => {});
+    clients.push(client);
     return client;
   }
   return { redis, own };
