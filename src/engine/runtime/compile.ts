@@ -1,28 +1,26 @@
-import { parse, type AnyNode, type Program } from 'acorn';
+import type { AnyNode } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
-import { transform, type Transform } from 'sucrase';
+import { transform } from 'sucrase';
 import { isTypeScript } from './language.ts';
-import { IMPORT, readLinks, type Links, type StaticImport } from './modules/read-links.ts';
+import { DEFAULT_EXPORT, defaultVariable, readLinks, type Links } from './modules/links.ts';
 import { DECORATORS, NEST } from './modules/unsupported.ts';
+import { MISSING_ASYNC, parseProgram } from './parse.ts';
 import type { ProgramFile } from './run-spec.ts';
 
 /** The variables through which compiled code reaches its `Meter`, `import.meta` and `import()`. */
 export const METER = '$labMeter';
 export const IMPORT_META = '$labMeta';
 export const DYNAMIC_IMPORT = '$labDynamicImport';
+/** The function to which compiled code gives a name and a getter for each of its exports. */
+export const EXPORT = '$labExport';
 
-/** Stands for the reader's own uses of the word `require` while Sucrase adds its calls. */
-const OWN_REQUIRE = 'labOwnRequire_';
 const DECORATOR = /(?:^|[(,;{]|\bexport)\s*@[A-Za-z_$]/;
 /** The run records which calls of these methods were reached, so that a note can point to one that was not. */
 const WATCHED_METHOD = /^['"]?(?:add|addBulk|upsertJobScheduler|create|run)['"]?$/;
-const MISSING_ASYNC =
-  'await is only valid in async functions and at the top level of a module. Add async to the function that contains it.';
 
-/** The prologue, each import's code and the body make up a function, with the same line numbers as the source. */
-export interface CompiledProgram extends Pick<Links, 'specifiers' | 'exportNames'> {
+/** The prologue and the body make up a function, with the same line numbers as the source. Imports load between them. */
+export interface CompiledProgram extends Links {
   readonly prologue: string;
-  readonly imports: readonly (Omit<StaticImport, 'statements'> & { readonly code: string })[];
   readonly body: string;
   readonly isModule: boolean;
   readonly hasTopLevelAwait: boolean;
@@ -35,48 +33,18 @@ export interface CompiledProgram extends Pick<Links, 'specifiers' | 'exportNames
 export function compile({ name, source }: ProgramFile, offset = 0): CompiledProgram {
   const text = name.endsWith('.json') ? `module.exports = ${source}` : source.replace(/^\uFEFF?#!.*/, '');
   const isModule = /\.m[jt]s$/.test(name) || /^\s*(?:import|export)[\s{*'"]|^await\s/m.test(text);
-  const compileWith = (...transforms: Transform[]): CompiledProgram => {
-    const code = toCommonJs(text, transforms);
-    return instrument(isModule ? code : code.replace('"use strict";', ''), isModule, offset);
-  };
   try {
-    if (!isTypeScript({ name, source })) return compileWith('imports');
+    if (!isTypeScript({ name, source })) return instrument(text, isModule, offset);
   } catch {
     // It may be TypeScript that was pasted into a .js tab.
   }
   try {
-    return compileWith('typescript', 'imports');
+    const { code } = transform(text, { transforms: ['typescript'], disableESTransforms: true });
+    return instrument(code, isModule, offset);
   } catch (cause) {
     const error = cause as SyntaxError & { loc?: { line: number } };
     if (DECORATOR.test(text.split('\n')[(error.loc?.line ?? 0) - 1] ?? ''))
       error.message = text.includes('@nestjs/') ? NEST : DECORATORS;
-    throw error;
-  }
-}
-
-function toCommonJs(source: string, transforms: Transform[]): string {
-  // TypeScript's `import x = require('x')` is an import, and Sucrase has to recognise it.
-  const masked = source.replaceAll(/\bimport\s+(?:type\s+)?[\w$]+\s*=\s*require\b|\brequire\b/g, (match) =>
-    match === 'require' ? OWN_REQUIRE : match,
-  );
-  const { code } = transform(masked, { transforms, disableESTransforms: true, preserveDynamicImport: true });
-  return code.replaceAll(/\brequire(?=\()/g, () => IMPORT).replaceAll(OWN_REQUIRE, 'require');
-}
-
-function parseProgram(code: string): Program {
-  try {
-    return parse(code, {
-      ecmaVersion: 'latest',
-      locations: true,
-      preserveParens: true,
-      allowAwaitOutsideFunction: true,
-      allowReturnOutsideFunction: true,
-      allowImportExportEverywhere: true,
-    });
-  } catch (cause) {
-    const error = cause as SyntaxError & { pos: number };
-    const rest = code.slice(error.pos);
-    if (/^await\b/.test(rest) || /\bawait$/.test(code.slice(0, error.pos).trimEnd())) error.message = MISSING_ASYNC;
     throw error;
   }
 }
@@ -92,6 +60,10 @@ const isAwait = (node: AnyNode): boolean =>
 /** The text that identifies a statement in the source of a compiled function. See `Meter.discard`. */
 export const discardMarker = (position: number, id: number): string => `${METER}.discard(${position},${id},`;
 
+const isCalled = (node: AnyNode, parent: AnyNode): boolean =>
+  (parent.type === 'CallExpression' && parent.callee === node) ||
+  (parent.type === 'TaggedTemplateExpression' && parent.tag === node);
+
 const isCall = ({ type }: AnyNode): boolean => /^(?:Call|New|Chain)Expression$/.test(type);
 
 /** Whether this is a call such as `items.forEach(…)`, which drops the promises that its callback returns. */
@@ -102,7 +74,7 @@ function isIteration(node: AnyNode): boolean {
   return property.type === 'Identifier' && ['forEach', 'map'].includes(property.name);
 }
 
-/** Makes the code report to its `Meter`: loop iterations, calls, lines, awaits and unused results. */
+/** Removes the module syntax, and makes the code report to its `Meter`: loop iterations, calls, lines, awaits and unused results. */
 function instrument(code: string, isModule: boolean, offset: number): CompiledProgram {
   const characters = code.split('');
   // Children are visited first, so a parent's text ends up around theirs.
@@ -111,20 +83,36 @@ function instrument(code: string, isModule: boolean, offset: number): CompiledPr
     characters[end - 1] += after;
   };
   const replace = ({ start, end }: Pick<AnyNode, 'start' | 'end'>, text: string): void => {
-    characters.fill('', start, end)[start] = text;
+    characters.fill('', start, end)[start] = text + code.slice(start, end).replaceAll(/./g, '');
   };
-  const quote = (nodes: readonly AnyNode[]): string => nodes.map(({ start, end }) => code.slice(start, end)).join('');
   const positionOf = (node: AnyNode): number => offset + node.loc!.start.line;
   const program = parseProgram(code);
-  const { imports, specifiers, exportNames, earlyExports } = readLinks(program, code);
-  // Sucrase leaves imports where they are, but they must be ready before the first statement.
-  for (const { statements } of imports) for (const statement of statements) replace(statement, ';');
+  const links = readLinks(program);
+  const imported = new Set(links.imports.flatMap(({ bindings }) => bindings.map(({ local }) => local)));
+  const getters = [...links.exports].map(([name, local]) => `${EXPORT}(${JSON.stringify(name)},()=>${local});`);
   let hasTopLevelAwait = false;
   let hasImportMeta = false;
   const pausingStatements = new Set<AnyNode | undefined>();
   fullAncestor(program, (node, _, ancestors) => {
     if (isAwait(node) && !ancestors.some(isFunction)) hasTopLevelAwait = true;
-    if (node.type === 'AwaitExpression' || node.type === 'YieldExpression') {
+    if (node.type === 'ExportDefaultDeclaration') {
+      const declaration = node.declaration as AnyNode;
+      const isAnonymous = defaultVariable(node) === DEFAULT_EXPORT;
+      replace({ start: node.start, end: declaration.start }, ';');
+      if (isAnonymous && declaration.type === 'FunctionDeclaration') {
+        // It stays a declaration, so that it is hoisted.
+        characters[code.indexOf('(', declaration.start)] = ` ${DEFAULT_EXPORT}(`;
+        getters.push(`({}).constructor.defineProperty(${DEFAULT_EXPORT},'name',{value:'default'});`);
+      } else if (isAnonymous) wrap(declaration, `const{default:${DEFAULT_EXPORT}}={default:`, '};');
+    } else if (node.type === 'ExportNamedDeclaration' || /^(?:Import|ExportAll)Declaration$/.test(node.type)) {
+      replace({ start: node.start, end: ('declaration' in node && node.declaration?.start) || node.end }, ';');
+    } else if (node.type === 'Identifier' && imported.has(node.name)) {
+      // Imports are found through `with`, which would otherwise pass its object as `this`.
+      if (isCalled(node, ancestors.at(-2)!)) wrap(node, '(0,', ')');
+    } else if (node.type === 'SwitchCase' || node.type === 'StaticBlock') {
+      // A statement that now begins with a bracket must not continue the one before it.
+      for (const child of 'body' in node ? node.body : node.consequent) wrap(child, ';');
+    } else if (node.type === 'AwaitExpression' || node.type === 'YieldExpression') {
       pausingStatements.add(ancestors.findLast((each) => isFunction(each) || each.type === 'ExpressionStatement'));
       if (node.type === 'AwaitExpression') wrap(node.argument, ` ${METER}.noteAwait(${positionOf(node)},`, ')');
     } else if (node.type === 'ExpressionStatement') {
@@ -142,7 +130,7 @@ function instrument(code: string, isModule: boolean, offset: number): CompiledPr
       throw Object.assign(new SyntaxError(MISSING_ASYNC), { loc: node.loc!.start });
     } else if (node.type === 'CallExpression' && node.callee.type === 'MemberExpression') {
       const { property } = node.callee;
-      if (!WATCHED_METHOD.test(quote([property]))) return;
+      if (!WATCHED_METHOD.test(code.slice(property.start, property.end))) return;
       // Brackets around the call would cut an optional chain short, so this adds an empty list of arguments.
       const start = node.arguments[0]?.start ?? node.end - 1;
       characters[start] = `...${METER}.noteCall(${positionOf(property)}),${characters[start]}`;
@@ -160,13 +148,11 @@ function instrument(code: string, isModule: boolean, offset: number): CompiledPr
       }
     }
   });
-  const isStrict = program.body.some((node) => 'directive' in node && node.directive === 'use strict');
+  const isStrict = isModule || program.body.some((node) => 'directive' in node && node.directive === 'use strict');
   return {
-    prologue: (isStrict ? '"use strict";' : '') + quote(earlyExports),
-    imports: imports.map(({ statements, ...rest }) => ({ ...rest, code: quote(statements) })),
+    ...links,
+    prologue: (isStrict ? '"use strict";' : '') + getters.join(''),
     body: characters.join(''),
-    specifiers,
-    exportNames: isModule ? exportNames : undefined,
     isModule: isModule || hasTopLevelAwait || hasImportMeta,
     hasTopLevelAwait,
   };

@@ -51,6 +51,21 @@ export function findEntries(files: Files): Files {
   );
 }
 
+/** Whether a tab's exports are those of an ES module. A tab can also use `import` with `module.exports`. */
+export const hasNamespace = ({ isModule, imports, exports, hasCommonJsExports }: CompiledProgram): boolean =>
+  exports.size > 0 || imports.some(({ exportsAll }) => exportsAll) || (isModule && !hasCommonJsExports);
+
+/** Whether a tab is known, before it runs, to have no export of this name. */
+export function lacksExport(file: ProgramFile, files: Files, name: string): boolean {
+  const passedOn = ({ imports }: CompiledProgram): string[] =>
+    imports.flatMap(({ specifier, exportsAll }) => (exportsAll && name !== 'default' ? specifier : []));
+  return [...findReachable(file, files, passedOn)].every((tab) => {
+    const program = tryCompile(tab, files);
+    if (!program || !hasNamespace(program) || program.hasCommonJsExports || program.exports.has(name)) return false;
+    return passedOn(program).every((specifier) => resolveTab(specifier, tab, files));
+  });
+}
+
 /** Whether a tab, or one that it imports, has a top-level `await`. */
 export function isAsyncTab(file: ProgramFile, files: Files): boolean {
   const reached = findReachable(file, files, ({ imports }) => imports.map(({ specifier }) => specifier));

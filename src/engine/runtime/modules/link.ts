@@ -9,9 +9,15 @@ import { resolveTab } from './resolve-tab.ts';
 /** The variable through which a file loads each of its static imports, by index, before its first statement. */
 export const LOAD = '$labLoad';
 
+interface Scopes {
+  readonly globals: Globals;
+  /** A getter for each variable that the file imports. */
+  readonly imports: object;
+}
+
 export interface LinkedProgram extends CompiledProgram {
   readonly isAsync: boolean;
-  readonly bind: (this: Globals) => (...locals: unknown[]) => () => Promise<void> | void;
+  readonly bind: (this: Scopes) => (...locals: unknown[]) => () => Promise<void> | void;
 }
 
 const programs = new WeakMap<ProgramFile, LinkedProgram>();
@@ -34,12 +40,16 @@ export function linkTab(file: ProgramFile, files: readonly ProgramFile[], locals
 function link(file: ProgramFile, files: readonly ProgramFile[], locals: readonly string[]): LinkedProgram {
   const program = compileTab(file, files);
   const isAsync = isAsyncTab(file, files);
-  const imports = program.imports.map(({ specifier, code }, index) => {
+  const imports = program.imports.map(({ specifier }, index) => {
     const tab = resolveTab(specifier, file, files);
-    return `${tab && isAsyncTab(tab, files) ? 'await ' : ''}${LOAD}(${index});${code}`;
+    return `${tab && isAsyncTab(tab, files) ? 'await ' : ''}${LOAD}(${index});`;
   });
+  const imported = new Set(program.imports.flatMap(({ bindings }) => bindings.map(({ local }) => local)));
+  // An import such as `URL` hides the local of the same name.
+  const parameters = locals.map((name) => (imported.has(name) ? `$labHidden${name}` : name));
+  const scopes = `with (this.globals) ${imported.size > 0 ? 'with (this.imports)' : ''}`;
   // The wrapper stays on the first line so that stack traces have the reader's line numbers.
-  const wrapper = `(function () { with (this) return (${locals.join()}) => ${isAsync ? 'async ' : ''}function () {`;
+  const wrapper = `(function () { ${scopes} return (${parameters.join()}) => ${isAsync ? 'async ' : ''}function () {`;
   const body = program.prologue + imports.join('') + program.body;
   // oxlint-disable-next-line no-eval -- running the reader's code is the purpose of the lab
   return { ...program, isAsync, bind: (0, eval)(`${wrapper}${body}\n} })\n//# sourceURL=${programUrl(file.name)}`) };

@@ -1,12 +1,14 @@
-import { DYNAMIC_IMPORT, IMPORT_META, METER } from '../compile.ts';
+import { DYNAMIC_IMPORT, EXPORT, IMPORT_META, METER } from '../compile.ts';
 import { STANDARD_GLOBALS, type Globals } from '../node/globals.ts';
 import { path } from '../node/path.ts';
 import type { Require } from '../node/require.ts';
 import { blame, toPosition } from '../position.ts';
 import type { ProgramFile } from '../run-spec.ts';
 import type { VirtualProcess } from '../virtual-process.ts';
+import { hasNamespace, lacksExport } from './graph.ts';
 import { linkTab, LOAD, type LinkedProgram } from './link.ts';
-import { IMPORT } from './read-links.ts';
+import type { StaticImport } from './links.ts';
+import { bindImport, ModuleExports, type Getter } from './module-exports.ts';
 import { isFileSpecifier, matchTabs } from './resolve-tab.ts';
 
 /** One tab in one process. */
@@ -14,6 +16,10 @@ export interface Instance {
   readonly file: ProgramFile;
   readonly module: { exports: object };
   readonly program: LinkedProgram;
+  /** Used instead of `module.exports` by an ES module. */
+  readonly exports: ModuleExports;
+  /** A getter for each variable that it imports. */
+  readonly imports: object;
   readonly evaluate: () => Promise<void> | void;
   hasStarted: boolean;
   /** The tab that first imported it. */
@@ -21,6 +27,8 @@ export interface Instance {
   /** Settles when a tab with a top-level `await` has finished. */
   finished?: Promise<void> | void;
 }
+
+const isEsModule = ({ module, exports }: Instance): boolean => module.exports === exports.namespace;
 
 const createError = (message: string, code: string): Error => Object.assign(new Error(message), { code });
 
@@ -32,6 +40,8 @@ export class ModuleLoader {
   readonly #requirePackage: Require;
   readonly #main: ProgramFile | undefined;
   readonly #instances = new Map<ProgramFile, Instance>();
+  /** What `import` sees of each package and CommonJS tab, by its `module.exports`. */
+  readonly #wrapped = new Map<unknown, ModuleExports>();
 
   /** @param main the file that the process was started with, unless it only imports it */
   constructor(process: VirtualProcess, globals: Globals, requirePackage: Require, main: ProgramFile | undefined) {
@@ -60,7 +70,7 @@ export class ModuleLoader {
       [METER]: this.#process.meter,
       [IMPORT_META]: { url: `file://${filename}`, filename, dirname, main: file === this.#main },
       [LOAD]: (index: number) => this.#loadStaticImport(index, instance),
-      [IMPORT]: require,
+      [EXPORT]: (name: string, get: Getter) => instance.exports.add(name, get),
       [DYNAMIC_IMPORT]: (specifier: unknown) => this.#import(String(specifier), instance),
       require: Object.assign(require, { main }),
       module,
@@ -69,8 +79,15 @@ export class ModuleLoader {
       __dirname: dirname,
     };
     const program = linkTab(file, this.#files, Object.keys(locals));
-    const evaluate = program.bind.call(globals)(...Object.values(locals));
-    const instance: Instance = { file, module, program, evaluate, hasStarted: false };
+    const imports: object = Object.create(null);
+    for (const { local } of program.imports.flatMap(({ bindings }) => bindings))
+      bindImport(imports, local, () => {
+        throw new ReferenceError(`Cannot access '${local}' before initialization`);
+      });
+    const exports = new ModuleExports(program.hasCommonJsExports);
+    if (hasNamespace(program)) locals.exports = module.exports = exports.namespace;
+    const evaluate = program.bind.call({ globals, imports })(...Object.values(locals));
+    const instance: Instance = { file, module, program, exports, imports, evaluate, hasStarted: false };
     this.#instances.set(file, instance);
     return instance;
   }
@@ -122,54 +139,80 @@ export class ModuleLoader {
       throw createError(message, 'ERR_REQUIRE_ASYNC_MODULE');
     }
     void this.start(instance, importer);
-    return instance.module.exports;
+    return isEsModule(instance) ? instance.exports.required : instance.module.exports;
   }
 
   async #import(specifier: string, importer: Instance): Promise<unknown> {
     // The importer carries on before the module runs.
     await Promise.resolve();
     const tab = this.#find(specifier, importer);
-    if (tab) await this.start(this.open(tab));
-    const exports = Object(this.#require(specifier, importer));
-    return Reflect.get(exports, '__esModule') ? exports : { ...exports, default: exports };
+    if (!tab) return this.#wrapPackage(this.#require(specifier, importer)).namespace;
+    const instance = this.open(tab);
+    await this.start(instance);
+    return this.#exportsOf(instance).namespace;
   }
 
   #loadStaticImport(index: number, importer: Instance): Promise<void> | void {
-    const { specifier, line, names } = importer.program.imports[index]!;
+    const link = importer.program.imports[index]!;
+    const { specifier, line, bindings } = link;
     const position = toPosition(this.#files, importer.file, line);
     let tab: ProgramFile | undefined;
     try {
       tab = this.#find(specifier, importer);
-      if (!tab) return void this.#require(specifier, importer);
+      if (!tab) {
+        const exports = this.#require(specifier, importer);
+        return bind(link, importer, exports, () => this.#wrapPackage(exports));
+      }
     } catch (error) {
       throw blame(error, position);
     }
     const instance = this.open(tab);
-    const { exportNames } = instance.program;
-    const missing = exportNames && [...names].find((name) => !exportNames.has(name));
+    const missing = bindings.find(
+      ({ imported, isUsed }) => isUsed && imported && lacksExport(tab, this.#files, imported),
+    );
     if (missing) {
-      const message = `The requested module '${specifier}' does not provide an export named '${missing}'`;
+      const message = `The requested module '${specifier}' does not provide an export named '${missing.imported}'`;
       throw blame(new SyntaxError(message), position);
     }
-    for (let parent: Instance | undefined = importer; parent; parent = parent.importer)
-      if (parent === instance) return guardPendingExports(instance);
-    return this.start(instance, importer);
+    const bindTab = (): void => bind(link, importer, instance.module.exports, () => this.#exportsOf(instance));
+    // A module in a cycle can call the importer's functions, which use these names.
+    if (isEsModule(instance)) bindTab();
+    let parent: Instance | undefined = importer;
+    while (parent && parent !== instance) parent = parent.importer;
+    const finished = parent ? undefined : this.start(instance, importer);
+    // CommonJS code can replace `module.exports` until it ends.
+    if (hasNamespace(instance.program) && !instance.program.hasCommonJsExports) return finished;
+    return finished ? finished.then(bindTab) : bindTab();
+  }
+
+  #exportsOf(instance: Instance): ModuleExports {
+    const { exports } = instance.module;
+    return isEsModule(instance)
+      ? instance.exports
+      : this.#wrap(exports, { default: exports, 'module.exports': exports });
+  }
+
+  /** A package that was compiled from an ES module keeps its default export. */
+  #wrapPackage(exports: unknown): ModuleExports {
+    const { __esModule: isCompiled, default: defaultExport } = Object(exports);
+    return this.#wrap(exports, { default: isCompiled ? defaultExport : exports });
+  }
+
+  #wrap(exports: unknown, added: object): ModuleExports {
+    if (!this.#wrapped.has(exports)) this.#wrapped.set(exports, ModuleExports.from(added, exports));
+    return this.#wrapped.get(exports)!;
   }
 }
 
-/** In a cycle, reading an ES module's export before it is set is an error. */
-function guardPendingExports({ module: { exports }, program }: Instance): void {
-  for (const name of program.exportNames ?? []) {
-    if (Object.hasOwn(exports, name)) continue;
-    Object.defineProperty(exports, name, {
-      configurable: true,
-      enumerable: true,
-      get() {
-        throw new ReferenceError(`Cannot access '${name}' before initialization`);
-      },
-      set(value) {
-        Object.defineProperty(exports, name, { value, writable: true });
-      },
-    });
+/**
+ * Makes the names of one import refer to a module's exports.
+ * @param named holds the named exports, including any that it inherits
+ * @param getExports is only called if it is needed, because most imports only take names
+ */
+function bind(link: StaticImport, importer: Instance, named: unknown, getExports: () => ModuleExports): void {
+  for (const { local, imported } of link.bindings) {
+    const source = imported === undefined || imported === 'default' ? getExports().namespace : Object(named);
+    bindImport(importer.imports, local, () => (imported === undefined ? source : source[imported]));
   }
+  if (link.exportsAll) importer.exports.addAll(getExports());
 }
