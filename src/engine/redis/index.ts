@@ -36,6 +36,7 @@ export { RequestParser } from './protocol/resp.ts';
 export { splitArgs } from './protocol/split-args.ts';
 export { isHelp, typedLine, type TypedLine } from './protocol/typed-line.ts';
 export { Redis } from './redis.ts';
+export { anyCredentials } from './server/any-credentials.ts';
 export { channelCommands } from './server/channel-commands.ts';
 export { connectionCommands } from './server/command-table.ts';
 export { configCommands } from './server/config-commands.ts';

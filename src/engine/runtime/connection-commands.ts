@@ -1,6 +1,6 @@
 import {
+  anyCredentials,
   ErrorReply,
-  OK,
   type ConnectionCommand,
   type ConnectionCommandTable,
   type Reply,
@@ -21,7 +21,7 @@ function answerSubcommands(replies: Readonly<Record<string, Reply>>): Connection
 
 /** Makes any credentials, sentinel or cluster setting lead to the one simulator. */
 export const permissiveCommands: ConnectionCommandTable = {
-  auth: { arity: -2, run: () => OK },
+  ...anyCredentials,
   sentinel: answerSubcommands({ 'get-master-addr-by-name': [HOST, String(PORT)], sentinels: [] }),
   cluster: answerSubcommands({ slots: [[0, 16_383, [HOST, PORT, 'lab']]], info: 'cluster_state:ok\r\n' }),
 };

@@ -1,7 +1,13 @@
-import { seededRandom, type Client, type Connection, type Effect, type Server } from '#engine/redis/index.ts';
+import {
+  anyCredentials,
+  seededRandom,
+  type Client,
+  type Connection,
+  type Effect,
+  type Server,
+} from '#engine/redis/index.ts';
 import { activeServers } from './advance/advance.ts';
 import { QueueActivity } from './advance/queue-activity.ts';
-import { anyCredentials } from './any-credentials.ts';
 import { ChainGuard } from './chain-guard.ts';
 import { followClock, schedule, setClockUser } from './clock/current-clock.ts';
 import { LoopGuard } from './loop-guard.ts';

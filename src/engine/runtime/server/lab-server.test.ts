@@ -109,3 +109,18 @@ test("the reader's own mistakes are not blamed on the lab", async () => {
   expect(printed).toEqual(Array(3).fill(expect.stringMatching(/^ERR /)));
   expect(notices).toEqual([]);
 });
+
+test.each([
+  ['by default', '{}', 'null'],
+  ['with protocol 2', '{ protocol: 2 }', 'Connection in subscriber mode, only subscriber commands may be used'],
+])('a subscriber’s GET, %s, gets the reply that ioredis gets from Redis', async (_, options, reply) => {
+  const { printed } = await runCommands(`const client = new Redis(${options}).on('message', console.log);
+    await client.subscribe('news'); await show(client.get('a')); await redis.publish('news', 'hello');`);
+  expect(printed).toEqual([reply, 'news hello']);
+});
+
+test('replyMapping gives RESP3’s shapes, and the default keeps those of RESP2', async () => {
+  const { printed } = await runCommands(`await redis.zadd('jobs', 1.5, 'a');
+    for (const client of [new Redis({ replyMapping: 'resp3' }), redis]) await show(client.zrange('jobs', 0, -1, 'WITHSCORES'));`);
+  expect(printed).toEqual(['[["a",1.5]]', '["a","1.5"]']);
+});

@@ -3,6 +3,7 @@ import {
   channelCommands,
   commands as builtins,
   Redis,
+  RESP3,
   seededRandom,
   Server,
   type Client,
@@ -85,6 +86,7 @@ export class LabServer implements Network {
         sentinel: this.#createTopologyCommand('sentinel'),
         config: createConfigCommand(this.#notify),
       },
+      protocols: [RESP3],
     });
     this.#openRecorder(0);
   }

@@ -1,6 +1,8 @@
-import { connectionCommands, OK, type ConnectionCommandTable } from '#engine/redis/index.ts';
+import { OK } from '../protocol/reply.ts';
+import type { ConnectionCommandTable } from './context.ts';
+import { handshakeCommands } from './handshake-commands.ts';
 
-const hello = connectionCommands.hello!;
+const hello = handshakeCommands.hello!;
 
 /** Accepts every user and password, so that an application can keep the URL that it has. */
 export const anyCredentials: ConnectionCommandTable = {
