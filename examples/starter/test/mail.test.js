@@ -22,6 +22,7 @@ beforeEach(() => {
     // Web frameworks need the real setImmediate.
     toFake: [
       'Date',
+      'Temporal',
       'performance',
       'hrtime',
       'setTimeout',

@@ -14,7 +14,7 @@ const STARTER = 'examples/starter';
 const MODIFIED = new Date('1985-10-26T08:15:00Z');
 
 /** People commit the tarball, so raise this whenever the package changes. */
-const TESTING_VERSION = '0.4.0';
+const TESTING_VERSION = '0.4.1';
 
 const read = (...path: string[]): string => readFileSync(join(...path), 'utf8');
 

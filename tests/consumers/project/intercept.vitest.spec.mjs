@@ -4,7 +4,7 @@ import addTests from './app/tests.cjs';
 
 process.env.REDIS_URL = 'redis://:secret@redis.invalid/2';
 vi.useFakeTimers({
-  toFake: ['Date', 'performance', 'hrtime', 'setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'],
+  toFake: ['Date', 'Temporal', 'performance', 'hrtime', 'setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'],
 });
 const redis = createRedis();
 redis.intercept(process.env.REDIS_URL);

@@ -5,6 +5,7 @@ import { createConsole } from './console.ts';
 import { createWebCrypto } from './crypto.ts';
 import { createDateGlobals } from './date.ts';
 import { createProcessObject } from './process.ts';
+import { createTemporalGlobal, NO_TEMPORAL } from './temporal.ts';
 import { createTimers, type Timers } from './timers.ts';
 
 export type Globals = Timers & Record<string, unknown>;
@@ -32,16 +33,16 @@ export const STANDARD_GLOBALS = {
 /** A process's `globalThis`: everything that involves time, randomness or I/O. */
 export function createGlobals(process: VirtualProcess): Globals {
   const { machine } = process;
-  const { startTime, timeZone } = process.world.spec;
+  const { startTime, timeZone, files } = process.world.spec;
   const timers = createTimers(process);
   const processObject = createProcessObject(process);
+  const now = (): number => startTime + machine.skew + process.readClock();
+  const zone = (): string => processObject.env.TZ || timeZone;
   const globals: Globals = {
     ...STANDARD_GLOBALS,
     ...timers,
-    ...createDateGlobals(
-      () => startTime + machine.skew + process.readClock(),
-      () => processObject.env.TZ || timeZone,
-    ),
+    ...createDateGlobals(now, zone),
+    ...createTemporalGlobal(now, zone),
     Buffer,
     process: processObject,
     console: createConsole(process),
@@ -66,6 +67,7 @@ export function createGlobals(process: VirtualProcess): Globals {
     fetch: () => Promise.reject(new TypeError('fetch failed: the lab has no network')),
     navigator: undefined,
   };
+  if (!globals.Temporal && files.some(({ source }) => /\bTemporal\.\w/.test(source))) process.addNotice(NO_TEMPORAL);
   globals.global = globals.globalThis = globals.self = globals;
   // Without this, a forgotten import would find the browser's Worker.
   return Object.defineProperty(globals, 'Worker', {

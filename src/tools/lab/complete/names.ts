@@ -10,7 +10,7 @@ const GLOBALS = words(`
   undefined NaN Infinity globalThis global self arguments eval isFinite isNaN parseFloat parseInt decodeURI encodeURI
   decodeURIComponent encodeURIComponent escape unescape Object Function Boolean Symbol Number BigInt Math Date String
   RegExp Array Map Set WeakMap WeakSet WeakRef FinalizationRegistry ArrayBuffer SharedArrayBuffer DataView Atomics JSON
-  Promise Proxy Reflect Intl Iterator WebAssembly Error AggregateError EvalError RangeError ReferenceError SyntaxError
+  Promise Proxy Reflect Intl Temporal Iterator WebAssembly Error AggregateError EvalError RangeError ReferenceError SyntaxError
   TypeError URIError SuppressedError DisposableStack AsyncDisposableStack Int8Array Uint8Array Uint8ClampedArray
   Int16Array Uint16Array Int32Array Uint32Array Float16Array Float32Array Float64Array BigInt64Array BigUint64Array
   console process Buffer require module exports __dirname __filename setTimeout setInterval setImmediate clearTimeout
