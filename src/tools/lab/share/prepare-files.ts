@@ -1,5 +1,7 @@
 import { isEnvFile, type ProgramFile } from '#engine/runtime/index.ts';
 import { cleanCode, scanCode } from './secrets/code.ts';
+import { parseCode } from './secrets/parse.ts';
+import { findPasswordNames } from './secrets/password-names.ts';
 import { Placeholders, type Choices, type Cleaned } from './secrets/placeholders.ts';
 import { cleanSettings, findUsedSettings } from './secrets/settings.ts';
 import { prefixOf } from './secrets/shapes.ts';
@@ -42,10 +44,11 @@ const SHOWN_CHARACTERS = 6;
  * @param kept the values of the suspects that the sender chose to keep
  */
 export function prepareFiles(originals: readonly ProgramFile[], kept: ReadonlySet<string> = new Set()): PreparedFiles {
-  const scanner = new TextScanner();
+  const parsed = originals.map((file) => (isEnvFile(file) ? file.source : parseCode(file)));
+  const scanner = new TextScanner(findPasswordNames(parsed.filter((file) => typeof file !== 'string')));
   const program = originals.map(({ source }) => source).join('\n');
   const isUsed = findUsedSettings(originals.flatMap((file) => (isEnvFile(file) ? [] : file.source)).join('\n'));
-  const scanned = originals.map((file) => (isEnvFile(file) ? file.source : scanCode(file, scanner)));
+  const scanned = parsed.map((file) => (typeof file === 'string' ? file : scanCode(file, scanner)));
 
   function clean(choices: Choices = new Map()): [Cleaned[], Placeholders] {
     const placeholders = new Placeholders(scanner, program, choices);

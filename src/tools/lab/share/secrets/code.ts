@@ -1,10 +1,9 @@
 /** Replaces the secrets in code, and leaves every other character as it is. */
 import { hasCredential } from '#engine/diagnosis/index.ts';
-import type { ProgramFile } from '#engine/runtime/index.ts';
 import { PLACEHOLDER } from '#lib/url-login.ts';
 import { followsIdName } from './keys.ts';
 import { findOwners, type SyntaxNode } from './owners.ts';
-import { applyEdits, parseCode, type Edit, type ParsedCode, type Range } from './parse.ts';
+import { applyEdits, type Edit, type ParsedCode, type Range } from './parse.ts';
 import type { Cleaned, Write } from './placeholders.ts';
 import { isIdName, isSecretInCode, isSecretName } from './recognise.ts';
 import type { TextScanner } from './text.ts';
@@ -34,21 +33,20 @@ const HOLE = '${_}';
 const COMMENT_LINE = /^([\t /*]*)(.*)$/gm;
 
 /** Tells the scanner about each string that a file names as a secret or as an id. */
-export function scanCode(file: ProgramFile, scanner: TextScanner): ScannedCode {
-  const parsed = parseCode(file);
+export function scanCode(parsed: ParsedCode, scanner: TextScanner): ScannedCode {
   const { source, code } = parsed;
   const literals = parsed.strings.map((node) => {
     const runs = findRuns(node, source);
     const value = runs.map(({ from, to }) => source.slice(from, to)).join('');
     const { names: owners, compared, isPart } = findOwners(node, code);
-    const names = compared ? [compared] : owners;
+    const names = (compared ? [compared] : owners).map((name) => scanner.roleOf(name));
     const isLabel = (isPart || runs.length > 1) && LABEL.test(value);
     const isNamed = !isLabel && names.some((owner) => isSecretInCode(owner, value));
     if (isNamed && runs.length === 1) markValue(value, scanner);
     if (isNamed && compared) scanner.compared.add(value);
     if (!isNamed && value.length >= 16 && (names.some(isIdName) || followsIdName(code, node.from + 1)))
       scanner.keepId(value);
-    return { node, runs, isNamed, isCompared: compared !== undefined && isSecretName(compared) };
+    return { node, runs, isNamed, isCompared: compared !== undefined && isSecretName(names[0]!) };
   });
   return { ...parsed, literals };
 }
@@ -64,7 +62,7 @@ export function cleanCode({ source, code, literals, spans }: ScannedCode, scanne
   const cleanRuns = (runs: readonly Range[], kind: 'string' | 'comment' | 'pattern' | 'code' = 'string'): void => {
     const text = runs.map(({ from, to }) => source.slice(from, to)).join(HOLE);
     const marked = scanner[kind](text);
-    const cleaned = kind === 'comment' ? dropSuspectLines(marked) : marked;
+    const cleaned = kind === 'comment' ? dropSuspectLines(marked, scanner) : marked;
     hasSuspectComment ||= cleaned !== marked;
     if (cleaned === text) return;
     const texts = runs.length > 1 ? cleaned.split(HOLE) : [cleaned];
@@ -102,10 +100,15 @@ export function cleanCode({ source, code, literals, spans }: ScannedCode, scanne
   };
 }
 
-/** A comment can't change the run, so a suspect line goes whole. */
-const dropSuspectLines = (comment: string): string =>
-  comment.replaceAll(COMMENT_LINE, (line, start: string, words: string) =>
-    hasCredential(words) ? start + PLACEHOLDER + line.slice(line.trimEnd().length) : line,
+/**
+ * A comment can't change the run, so a suspect line goes whole. It is also judged as it was written, because a marker
+ * can hide the word that gives the rest away.
+ */
+const dropSuspectLines = (marked: string, { markers }: TextScanner): string =>
+  marked.replaceAll(COMMENT_LINE, (line, start: string, words: string) =>
+    hasCredential(markers.resolve(words, ({ text }) => text)) || hasCredential(words)
+      ? start + PLACEHOLDER + line.slice(line.trimEnd().length)
+      : line,
   );
 
 const findLine = (source: string, text: string, from: number): number =>

@@ -1,4 +1,4 @@
-/** Finds the names of the properties and variables that a string in code is the value or default of, or is compared with. */
+/** Finds the names of the properties and variables that an expression in code is the value or default of, or is compared with. */
 import type { parser } from '@lezer/javascript';
 
 export type SyntaxNode = ReturnType<typeof parser.parse>['topNode'];
@@ -25,7 +25,7 @@ const SECRET_GROUP = /(?:secrets|credentials|passwords|api_?keys)$/i;
 
 /** Expressions that can take their value from any operand, and those that only wrap one. */
 const PASSES_VALUE_ON =
-  /^(?:(?:Parenthesized|Binary|Conditional|Array|Postfix|Member)Expression|TaggedTemplateExpression|PrefixCast|ArrowFunction|Interpolation|TemplateString)$/;
+  /^(?:(?:Parenthesized|Binary|Conditional|Array|Postfix|Await|Member)Expression|TaggedTemplateExpression|PrefixCast|ArrowFunction|Interpolation|TemplateString)$/;
 
 /** Bounds the work on a very long chain of operators. */
 const MAX_DEPTH = 100;
@@ -52,15 +52,38 @@ export function findOwners(literal: SyntaxNode, code: string): Owners {
     const { parent } = node;
     if (parent?.name === 'LiteralType') break;
     isPart ||= parent?.name === 'BinaryExpression' && parent.getChild('ArithOp') !== null;
-    const isInUrl = matchAt(AFTER_PASSWORD, code, node.to) && matchAt(BEFORE_PASSWORD, code, node.from);
-    if (isInUrl || matchAt(LOGIN_CALL, code, node.from)) names.push('password');
-    // The colon of `a ? b : c` does not make `b` a name.
-    if (parent?.name === 'ConditionalExpression') continue;
-    const name = (matchAt(ASSIGNED_TO, code, node.from) ?? matchAt(NAMED_BY_ARGUMENT, code, node.from))?.[1];
-    if (name) names.push(name);
+    names.push(...findDirectOwners(node, code));
   }
   return { names, compared: findCompared(literal, code), isPart };
 }
+
+/** Like the `names` of `findOwners`, for many expressions of one file. The operands of a long chain share the work. */
+export function createOwnerFinder(code: string): (node: SyntaxNode) => readonly string[] {
+  const known = new Map<string, readonly string[]>();
+  function find(node: SyntaxNode | null, depth: number): readonly string[] {
+    if (!node || depth === MAX_DEPTH) return [];
+    const key = `${node.name} ${node.from} ${node.to}`;
+    if (!known.has(key))
+      known.set(key, [...new Set([...findDirectOwners(node, code), ...find(findOuterValue(node, code), depth + 1)])]);
+    return known.get(key)!;
+  }
+  return (node) => (isTested(node) ? [] : find(node, 0));
+}
+
+function findDirectOwners({ parent, from, to }: SyntaxNode, code: string): string[] {
+  const isInUrl = matchAt(AFTER_PASSWORD, code, to) && matchAt(BEFORE_PASSWORD, code, from);
+  const names = isInUrl || matchAt(LOGIN_CALL, code, from) ? ['password'] : [];
+  // The colon of `a ? b : c` does not make `b` a name.
+  if (parent?.name === 'ConditionalExpression') return names;
+  const name = (matchAt(ASSIGNED_TO, code, from) ?? matchAt(NAMED_BY_ARGUMENT, code, from))?.[1];
+  return name ? [...names, name] : names;
+}
+
+/** Whether this is a condition or an operand of a comparison, whose value goes no further. */
+const isTested = ({ parent, from }: SyntaxNode): boolean =>
+  parent?.name === 'ConditionalExpression'
+    ? from === parent.from
+    : parent?.name === 'BinaryExpression' && (parent.getChild('CompareOp') ?? parent.getChild('in')) !== null;
 
 function findCompared({ parent, from }: SyntaxNode, code: string): string | undefined {
   if (parent?.name !== 'BinaryExpression' || !parent.getChild('CompareOp')) return undefined;
@@ -85,8 +108,6 @@ function findOuterValue(node: SyntaxNode, code: string): SyntaxNode | null {
   }
   const isFirst = node.from === parent.from;
   if (parent.name === 'CallExpression') return isFirst ? parent : null;
-  if (parent.name === 'ConditionalExpression' && isFirst) return null;
-  if (parent.name === 'MemberExpression' && !isFirst) return null;
-  if (parent.name === 'BinaryExpression' && (parent.getChild('CompareOp') ?? parent.getChild('in'))) return null;
+  if (isTested(node) || (parent.name === 'MemberExpression' && !isFirst)) return null;
   return PASSES_VALUE_ON.test(parent.name) ? parent : null;
 }

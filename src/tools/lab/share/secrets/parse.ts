@@ -23,9 +23,12 @@ export interface ParsedCode {
   readonly code: string;
   /** In order, including those inside a template. */
   readonly strings: readonly SyntaxNode[];
+  /** The nodes that can read a value by its name. */
+  readonly reads: readonly SyntaxNode[];
   readonly spans: readonly Span[];
 }
 
+const READS = new Set(['VariableName', 'MemberExpression', 'CallExpression', 'PatternProperty']);
 const REGEXP_CALL = /(?<=\bRegExp\(\s*(?:String\.raw)?)/y;
 /** A pasted setting whose value starts with a slash is not a regular expression. */
 const SETTING_VALUE = /(?<=^(?:export )?[A-Z][A-Z\d_]*=)/my;
@@ -33,6 +36,7 @@ const SETTING_VALUE = /(?<=^(?:export )?[A-Z][A-Z\d_]*=)/my;
 /** Parses JavaScript, TypeScript or JSON, even with syntax errors. */
 export function parseCode({ name: fileName, source }: ProgramFile): ParsedCode {
   const strings: SyntaxNode[] = [];
+  const reads: SyntaxNode[] = [];
   const spans: Span[] = [];
   const blanks: Edit[] = [];
   /** Where the latest span or string ends. */
@@ -68,7 +72,8 @@ export function parseCode({ name: fileName, source }: ProgramFile): ParsedCode {
           spans.push({ kind: 'pattern', from, to });
           return false;
         }
-        if (isString) {
+        if (READS.has(name)) reads.push(cursor.node);
+        else if (isString) {
           skipTo(from, to);
           strings.push(cursor.node);
         } else if (name.endsWith('Comment')) {
@@ -80,7 +85,7 @@ export function parseCode({ name: fileName, source }: ProgramFile): ParsedCode {
       },
     });
   skipTo(source.length, source.length);
-  return { source, code: applyEdits(source, blanks), strings, spans };
+  return { source, code: applyEdits(source, blanks), strings, reads, spans };
 }
 
 /** @param edits in order, and not overlapping */

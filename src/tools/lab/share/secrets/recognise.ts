@@ -8,6 +8,7 @@ const SECRET_NAME = new RegExp(
 /** Words that can follow a secret's name, as in `SECRET_KEY_BASE` or `passwordProd`. */
 const QUALIFIER =
   /^(?:\d+|[a-z]|base|hex|pem|hash|header|value|str|string|old|new|primary|secondary|prod|production|staging|dev|local|test|ci)$/;
+const PASSWORD_NAME = /(?:pass(?:word|wd|phrase)?|pwd|(?:^|_)pw)$/;
 const RESEMBLES_SECRET = /(?:by|com|sur)pass$/;
 /** The name of a job, such as `reset-password`. */
 const JOB_NAME = /(?:reset|forgot|change|update)_password$/;
@@ -34,11 +35,14 @@ const DURATION =
 
 const snakeCase = (name: string): string => wordsOf(name).join('_').toLowerCase();
 
-export function isSecretName(name: string): boolean {
+function endsWith(name: string, ending: RegExp): boolean {
   const words = snakeCase(name).split('_');
   const stem = words.slice(0, words.findLastIndex((word) => !QUALIFIER.test(word)) + 1).join('_');
-  return SECRET_NAME.test(stem) && !RESEMBLES_SECRET.test(stem);
+  return ending.test(stem) && !RESEMBLES_SECRET.test(stem);
 }
+
+export const isSecretName = (name: string): boolean => endsWith(name, SECRET_NAME);
+export const isPasswordName = (name: string): boolean => endsWith(name, PASSWORD_NAME);
 
 export const isIdName = (name: string): boolean => ID_NAME.test(snakeCase(name)) && !isSecretName(name);
 

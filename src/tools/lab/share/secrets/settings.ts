@@ -74,7 +74,7 @@ function findWholeValue({ value, cutOff }: Assignment): string {
 }
 
 const cleanValue = (name: string, value: string, scanner: TextScanner, write: WriteValue): string =>
-  cleanJson(name, value, scanner, write) ?? write(markValue(name, value, scanner));
+  cleanJson(scanner.roleOf(name), value, scanner, write) ?? write(markValue(scanner.roleOf(name), value, scanner));
 
 function markValue(name: string, value: string, scanner: TextScanner): string {
   const mark = (secret: string): string => scanner.markers.mark(secret);

@@ -17,6 +17,17 @@ export class TextScanner {
   readonly #ids = new Set<string>();
   /** A program is cleaned more than once, and this part of the result doesn't change. */
   readonly #withoutNamed = new Map<string, string>();
+  readonly #passwordNames: ReadonlySet<string>;
+
+  /** @param passwordNames the names of the values that the program passes as a password */
+  constructor(passwordNames: ReadonlySet<string>) {
+    this.#passwordNames = passwordNames;
+  }
+
+  /** The name by which to judge a value: what the program uses it for, if that is a password. */
+  roleOf(name: string): string {
+    return this.#passwordNames.has(name) ? 'password' : name;
+  }
 
   /** Stops a value that the code names as an id from being taken for a key, wherever the code repeats it. */
   keepId(value: string): void {
@@ -72,7 +83,7 @@ export class TextScanner {
 
   #markMatches(text: string, [pattern, isSecretValue]: NamedValue): string {
     return text.replaceAll(pattern, (value, name: string) =>
-      !/\$\{|process\.env/.test(value) && isSecretValue(name, value) ? this.markers.mark(value) : value,
+      !/\$\{|process\.env/.test(value) && isSecretValue(this.roleOf(name), value) ? this.markers.mark(value) : value,
     );
   }
 }

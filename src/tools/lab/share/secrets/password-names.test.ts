@@ -1,0 +1,98 @@
+import { describe, expect, test } from 'vitest';
+import { prepareFiles } from '../prepare-files.ts';
+
+const PASSWORD = 'Tiger79Moon!';
+const share = (tabs) => prepareFiles(Object.entries(tabs).map(([name, source]) => ({ name, source })));
+const sharedText = (tabs) => JSON.stringify(share(tabs).files);
+
+function expectReplaced(tabs) {
+  expect(sharedText(tabs)).not.toContain(PASSWORD);
+  expect(share(tabs).suspects.map(({ value }) => value)).toContain(PASSWORD);
+}
+
+describe('a value that the program passes as a password is replaced and listed', () => {
+  test.each(['REDIS_PASSWORD_QUEUE', 'REDIS_PASS_BULL', 'CACHE_HOST'])('in the setting %s', (name) => {
+    expectReplaced({ '.env': `${name}=${PASSWORD}`, 'main.js': `new Redis({ password: process.env.${name} });` });
+  });
+
+  test.each([
+    `new Redis({ password: process.env['BULL'] })`,
+    `new Redis({ 'password': process.env?.BULL! as string })`,
+    `new Redis({ password: process.env.OTHER ?? process.env.BULL })`,
+    `new Redis({ password: (process.env.BULL || undefined) })`,
+    `new Redis({ password: isLocal ? undefined : process.env.BULL })`,
+    `new Redis({ password: process.env.BULL?.trim() })`,
+    `new Redis({ password: String(process.env.BULL) })`,
+    `new Redis({ password: config.get('BULL') })`,
+    `new Redis({ password: this.config.getOrThrow<string>('BULL') })`,
+    `new Redis({ password: await read('BULL') })`,
+    `new Redis({ sentinelPassword: env.BULL })`,
+    `createTransport({ auth: { user, pass: env.BULL } })`,
+    'new Redis(`redis://app:${encodeURIComponent(env.BULL)}@cache`)',
+    `await redis.auth('app', env.BULL)`,
+    `options.password = env.BULL`,
+    `const password = env.BULL; new Redis({ password })`,
+    `const { BULL } = process.env; new Redis({ password: BULL })`,
+    `const { BULL: password = '' } = process.env`,
+    `const login = process.env.BULL; new Redis({ password: login })`,
+    `const { BULL: login } = process.env; new Redis({ password: login })`,
+    `password: process.env.BULL,\n  port: 6379,`,
+  ])('in a setting that is read by %s', (code) => {
+    expectReplaced({ '.env': `BULL=${PASSWORD}`, 'main.ts': code });
+  });
+
+  test.each([
+    `const REDIS_KEY = '${PASSWORD}'; new Redis({ password: REDIS_KEY });`,
+    `new Redis({ password: process.env.X || fallback }); var fallback = '${PASSWORD}';`,
+    `const settings = { cache: { login: '${PASSWORD}' } }; new Redis({ password: settings.cache.login });`,
+    `const logins = ['${PASSWORD}']; new Redis({ password: logins[0] });`,
+    `const login = () => '${PASSWORD}'; new Redis({ password: login() });`,
+    `class Cache { #login = '${PASSWORD}'; client = new Redis({ password: this.#login }); }`,
+    `function connect(login = '${PASSWORD}') { return new Redis({ password: login }); }`,
+  ])('in the code %s', (code) => {
+    expectReplaced({ 'main.js': code });
+  });
+
+  test.each([
+    [
+      'settings.js',
+      `export const LOGIN = '${PASSWORD}';`,
+      `import { LOGIN } from './settings'; f({ password: LOGIN });`,
+    ],
+    ['settings.js', `export const login = '${PASSWORD}';`, `import { login as password } from './settings';`],
+    ['default.json', `{ "redis": { "login": "${PASSWORD}" } }`, `f({ password: config.get('redis.login') });`],
+    ['.env', `CACHE={"login":"${PASSWORD}"}`, 'f({ password: JSON.parse(process.env.CACHE).login });'],
+  ])('in another tab, %s: %s', (name, source, main) => {
+    expectReplaced({ [name]: source, 'main.js': main });
+  });
+});
+
+test('an old value of such a setting is removed from a comment', () => {
+  expect(sharedText({ 'main.js': `// BULL=${PASSWORD}\nnew Redis({ password: process.env.BULL });` })).not.toContain(
+    PASSWORD,
+  );
+});
+
+test('the settings beside a password, and the name of its own, stay', () => {
+  const main = `const env = 'production', from = 'ada@example.com';
+    new Redis({ host: process.env.HOST, password: process.env.BULL ?? Buffer.from(config.get('OTHER')).toString() });`;
+  const { files } = share({ '.env': 'HOST=cache\n', 'main.js': main });
+  expect(files.map(({ source }) => source)).toEqual(['HOST=cache\n', main]);
+});
+
+test('a setting that only chooses the password stays', () => {
+  const main = `f({ password: process.env.STAGE === 'live' ? one : process.env.MODE ? other : undefined });`;
+  expect(share({ '.env': 'STAGE=live\nMODE=fast\n', 'main.js': main }).suspects).toEqual([]);
+});
+
+test('one program’s names don’t affect the next', () => {
+  share({ 'main.js': 'new Redis({ password: QUEUE });' });
+  expect(sharedText({ 'main.js': `const QUEUE = 'mail';` })).toContain('mail');
+});
+
+test.each([
+  ['// API_KEY_SMS=Bearer Zebrafish42', 'Zebrafish42'],
+  [`const SECRET_ENV_VAR = 'REDIS_PASSWORD';\n// REDIS_PASSWORD: hunter22`, 'hunter22'],
+])('a comment’s line is judged before any of it is replaced: %j', (source, secret) => {
+  expect(sharedText({ 'main.js': source })).not.toContain(secret);
+});
