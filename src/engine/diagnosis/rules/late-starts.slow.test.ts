@@ -227,3 +227,62 @@ describe.concurrent.each(VERSIONS)('BullMQ $version', ({ bullmq, version }) => {
     await Promise.all([...late, ...postponed, ...plain, ...overtaken, shortOutage(), starving(), punctual()]);
   }, 150_000);
 });
+
+/** Each makes some jobs wait, and returns how many jobs complete and what the finding should say. */
+const HELD = {
+  'a global rate limit': async ({ queue, work }, opts) => {
+    await queue.setGlobalRateLimit(10, 20 * SECOND);
+    await send(queue, 15, opts);
+    work();
+    return [15, /^note: The global rate limit held/];
+  },
+  'a global rate limit with a short window': async ({ queue, work }, opts) => {
+    await queue.setGlobalRateLimit(3, 2 * SECOND);
+    await send(queue, 27, opts);
+    work();
+    return [27, /^note: The global rate limit held/];
+  },
+  'a worker’s limiter': async ({ queue, work }, opts) => {
+    await send(queue, 15, opts);
+    work(undefined, { limiter: { max: 10, duration: 20 * SECOND } });
+    return [15, /^note: A rate limit or an outage may have held/];
+  },
+  'an outage under a limit that was never reached': async ({ queue, work }, opts) => {
+    await queue.setGlobalRateLimit(1000, 60 * SECOND);
+    await send(queue, 15, opts);
+    await sleep(GAP);
+    work();
+    return [15, /^note: (?:A job waited|Delayed jobs started).* Check in your logs/];
+  },
+  'a global concurrency': async ({ queue, work }, opts) => {
+    await queue.setGlobalConcurrency(1);
+    await queue.add('export', {});
+    await send(queue, 3, opts);
+    work(async ({ name }) => name === 'export' && sleep(GAP), { concurrency: 10 });
+    return [4, /global concurrency limit.*Adding workers won’t help/];
+  },
+  'a pause that 140 jobs followed': async ({ queue, work }, opts) => {
+    await queue.pause();
+    work();
+    await send(queue, 140, opts);
+    await sleep(GAP);
+    await queue.resume();
+    return [140, /The queue was paused/];
+  },
+};
+
+test.concurrent.for(BULLMQ_VERSIONS)(
+  'BullMQ $version names the limit or the pause that held jobs back',
+  { timeout: 150_000 },
+  async ({ bullmq, version }, { expect }) => {
+    const cases = Object.entries(HELD).flatMap(([name, start]) =>
+      [0, 100].map(async (delay) => {
+        const mail = openQueue(bullmq, `${version} ${name} ${delay}`);
+        const [completed, words] = await start(mail, { delay });
+        const { severity, title, evidence, fix } = (await mail.diagnoseAfter(completed)).late ?? {};
+        expect(`${severity}: ${title} ${evidence} ${fix}`, `${name}, with a delay of ${delay}`).toMatch(words);
+      }),
+    );
+    await Promise.all(cases);
+  },
+);

@@ -86,7 +86,7 @@ describe('jobs that started late', () => {
     const program = reminders(4) + worker('', 'limiter: { max: 1, duration: 25_200 }');
     const [{ diagnoses }] = diagnoseText(await simulateSnapshot(program, 80 * SECOND)).subjects;
     const { title, evidence, fix } = diagnoses.find(({ id }) => id === 'started-late');
-    expect(title).toBe('Delayed jobs started up to 1 min 15 s late.');
+    expect(title).toBe('A rate limit or an outage may have held delayed jobs back, and one started 1 min 15 s late.');
     expect(evidence.join(' ')).not.toContain('finished');
     expect(fix).toContain('limit');
   });

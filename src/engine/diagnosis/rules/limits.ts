@@ -22,6 +22,19 @@ const RESUME_BOTH_LISTS =
 const UNCONFIRMED_WORKER =
   'The snapshot can’t confirm that a worker is running, because a rate-limited worker takes no jobs and the `stalled-check` key is missing. If another snapshot in 30 seconds says the same, there is probably no worker, unless yours use `skipStalledCheck`.';
 
+export const RAISE_CONCURRENCY =
+  'If the limit is too low, raise it with `queue.setGlobalConcurrency()` or call `queue.removeGlobalConcurrency()`. Adding workers won’t help.';
+
+export const RAISE_RATE_LIMIT =
+  'If the limit is too low, raise it with `queue.setGlobalRateLimit()` or call `queue.removeGlobalRateLimit()`. Before BullMQ 6.7.15, a worker’s own `limiter` must have the same duration. Adding workers won’t help.';
+
+export const describeConcurrency = ({ concurrency }: QueueFacts): string =>
+  `Only ${quantity(concurrency!, 'job')} can be active at a time across all workers.`;
+
+/** Such as “10 jobs every 1 min”. */
+export const formatRateLimit = (limit: NonNullable<QueueFacts['rateLimit']>): string =>
+  `${quantity(limit.max, 'job')}${limit.duration ? ` every ${duration(limit.duration)}` : ''}`;
+
 export function paused(queue: QueueFacts): Finding | undefined {
   const { pause, now, keys, activity } = queue;
   if (!pause) return undefined;
@@ -60,12 +73,8 @@ export function concurrencyReached(queue: QueueFacts): Finding | undefined {
   return {
     ...gradeLimit(queue),
     title: 'The queue has reached its global concurrency limit.',
-    evidence: [
-      `Only ${quantity(queue.concurrency!, 'job')} can be active at a time across all workers.`,
-      ...describeBacklog(queue),
-      describeLastStart(queue),
-    ],
-    fix: 'If the limit is too low, raise it with `queue.setGlobalConcurrency()` or call `queue.removeGlobalConcurrency()`. Adding workers won’t help.',
+    evidence: [describeConcurrency(queue), ...describeBacklog(queue), describeLastStart(queue)],
+    fix: RAISE_CONCURRENCY,
     lesson: LESSONS.concurrency,
   };
 }
@@ -90,12 +99,8 @@ export function rateLimitReached(queue: QueueFacts): Finding | undefined {
   return {
     ...gradeRateLimit(queue, limiter?.ttl),
     title: 'The queue has reached its global rate limit.',
-    evidence: [
-      `The limit is ${quantity(rateLimit!.max, 'job')}${rateLimit!.duration ? ` every ${duration(rateLimit!.duration)}` : ''}.`,
-      describeCounter(queue),
-      ...describeBacklog(queue),
-    ],
-    fix: 'If the limit is too low, raise it with `queue.setGlobalRateLimit()` or call `queue.removeGlobalRateLimit()`. Before BullMQ 6.7.15, a worker’s own `limiter` must have the same duration. Adding workers won’t help.',
+    evidence: [`The limit is ${formatRateLimit(rateLimit!)}.`, describeCounter(queue), ...describeBacklog(queue)],
+    fix: RAISE_RATE_LIMIT,
     lesson: LESSONS.rateLimit,
   };
 }

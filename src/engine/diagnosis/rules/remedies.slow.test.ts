@@ -132,6 +132,24 @@ const liftLimit = (rule: Remedy['rule'], cause: Remedy['cause'], step: string, .
 
 const reachConcurrency = () => queue.setGlobalConcurrency(1).then(() => runJobs(['busy'], take));
 const reachRateLimit = () => queue.setGlobalRateLimit(1, HOUR).then(() => runJobs(['first'], complete));
+
+/** Writes the events of two jobs, the second of which waited 20 seconds, so that the test doesn’t have to. */
+async function recordWait(firstRunTime: number): Promise<void> {
+  const start = Date.now() - 21_000;
+  await redis('DEL bull:mail:events');
+  for (const [at, event, id] of [
+    [0, 'waiting', 'a'],
+    [0, 'waiting', 'b'],
+    [0, 'active', 'a'],
+    [firstRunTime, 'completed', 'a'],
+    [20_000, 'active', 'b'],
+    [20_000, 'completed', 'b'],
+  ])
+    await redis(`XADD bull:mail:events ${start + at}-* event ${event} jobId ${id}`);
+}
+
+const waitedForSlot = () => queue.setGlobalConcurrency(1).then(() => recordWait(20_000));
+const waitedForWindow = () => queue.setGlobalRateLimit(1, 20_000).then(() => recordWait(10));
 const nextRun = async (id: string) => `repeat:${id}:${await redis(`ZSCORE bull:mail:repeat ${id}`)}`;
 
 function recreate(id: string, schedule: object): Remedy['steps'] {
@@ -179,6 +197,12 @@ const REMEDIES: readonly Remedy[] = [
   liftLimit(['concurrencyReached', 'concurrency'], reachConcurrency, 'queue.removeGlobalConcurrency'),
   liftLimit(['rateLimitReached', 'rate-limit'], reachRateLimit, 'queue.setGlobalRateLimit', 100, HOUR),
   liftLimit(['rateLimitReached', 'rate-limit'], reachRateLimit, 'queue.removeGlobalRateLimit'),
+  ...[
+    liftLimit(['withConcurrency', 'started-late'], waitedForSlot, 'queue.setGlobalConcurrency', 5),
+    liftLimit(['withConcurrency', 'started-late'], waitedForSlot, 'queue.removeGlobalConcurrency'),
+    liftLimit(['explainGlobalLimit', 'started-late'], waitedForWindow, 'queue.setGlobalRateLimit', 100, 20_000),
+    liftLimit(['explainGlobalLimit', 'started-late'], waitedForWindow, 'queue.removeGlobalRateLimit'),
+  ].map((remedy) => ({ ...remedy, leavesNote: true })),
   {
     ...liftLimit(['rateLimitReached', 'rate-limit'], () => queue.rateLimit(Date.now()), 'queue.removeRateLimitKey'),
     changes: { limiter: 'stored → gone' },

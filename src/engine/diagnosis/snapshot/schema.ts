@@ -62,13 +62,20 @@ const lateStart = v.object({
   id: v.string(),
   at: number,
   priority: optionalNumber,
-  /** The longest part of the wait in which no job started. */
+  /** The longest part of the wait in which no job started, other than because of the global rate limit. */
   longestGap: optionalNumber,
   /** The attempt that ended with that gap. Without `longestGap`, it is the last one to end before the promotion. */
   runBefore: v.optional(v.object({ id: v.string(), from: number, to: number })),
   /** How many other jobs started during the wait, and how many of those had joined the line after this one. */
   otherStarts: v.optional(count),
   overtakers: v.optional(count),
+  /**
+   * How much of the wait the events cover, how much of that fell in full windows of the global rate limit whose end a
+   * job was waiting for, and for how long as many jobs were active as the global concurrency allows.
+   */
+  seenFor: optionalNumber,
+  limitedFor: optionalNumber,
+  fullFor: optionalNumber,
 });
 
 /** `last` samples the far end of a truncated `wait`, `delayed`, `prioritized` or `waiting-children`. */
@@ -120,7 +127,7 @@ const currentSchema = v.object({
   stalledCheckTtl: optionalNumber,
   limiterCount: v.optional(v.pipe(v.string(), v.digits())),
   limiterTtl: optionalNumber,
-  /** The period that the sampled events cover, and the latest time of five kinds of event. */
+  /** The period that the sampled events cover, and the latest time of five kinds of event. A pause can be older. */
   events: v.object({
     oldest: optionalNumber,
     newest: optionalNumber,

@@ -102,8 +102,8 @@ local function noteEvent(name, id, at, dueAt)
     letter = nil -- Schedulers rely on this.
   elseif name == "duplicated" then
     out.duplicate = out.duplicate or {at = at, job = readJob(id)}
-  elseif name == "paused" or name == "resumed" or name == "stalled" then
-    events[name] = events[name] or at
+  elseif name == "stalled" then
+    events.stalled = events.stalled or at
   end
   history[#history + 1] = letter
 end
@@ -186,13 +186,24 @@ local function noteStart(id, at, ready)
   end
 end
 
+-- If the global rate limit held up a start, this is when the full window before it began.
+local function findLimit(allStarts, at)
+  local max, duration = out.meta.max, out.meta.duration
+  local first = max and duration and allStarts[#allStarts - max + 1]
+  if not first or allStarts[#allStarts].at - first.at > duration then return nil end
+  local sinceEnd = at - first.at - duration
+  return sinceEnd >= -20 and sinceEnd <= math.min(50 + duration / 10, 10000) and first.at or nil
+end
+
 -- All the events, oldest first. Only a worker promotes a job, so the wait begins at its due time.
 local dueTimes, readiness, startedAt, allStarts, lastRun = {}, {}, {}, {}, nil
-local ENDS_RUN = {completed = true, failed = true, delayed = true, waiting = true}
+local running, isPaused = 0, nil
+local ENDS_RUN = {completed = 1, failed = 1, delayed = 1, waiting = 1, ["waiting-children"] = 1}
 for i = total, 1, -1 do
   local name, id, at, dueAt, prev = unpack(log[i], 1, 5)
   if startedAt[id] and ENDS_RUN[name] then
-    lastRun, startedAt[id] = {id = id, from = startedAt[id], to = at}, false
+    if running == out.meta.concurrency then allStarts[#allStarts].fullUntil = at end
+    lastRun, startedAt[id], running = {id = id, from = startedAt[id], to = at}, false, running - 1
   end
   if name == "delayed" then
     dueTimes[id], promotions[id] = dueAt and math.max(dueAt, at), nil
@@ -210,8 +221,14 @@ for i = total, 1, -1 do
   elseif name == "active" then
     -- A start stops counting once another is 15 minutes newer.
     if i <= sampled and at >= starts[1].at - 900000 then noteStart(id, at, readiness[id]) end
-    allStarts[#allStarts + 1] = {id = id, at = at, runBefore = lastRun, ready = readiness[id]}
-    startedAt[id] = at
+    allStarts[#allStarts + 1] = {
+      id = id, at = at, runBefore = lastRun, ready = readiness[id], limitedSince = findLimit(allStarts, at),
+    }
+    startedAt[id], running, isPaused = at, running + (startedAt[id] and 0 or 1), false
+  elseif name == "paused" and not isPaused then
+    events.paused, isPaused = at, true
+  elseif name == "resumed" and isPaused ~= false then -- Some applications call resume() whenever they start.
+    events.resumed, isPaused = at, false
   end
 end
 
@@ -219,16 +236,25 @@ end
 local function explainWait(start, ready)
   local from, own = math.max(ready.last, log[total][3]), ready.order or 0
   local gap, others, overtakers = -1, 0, 0
+  local began, limitedUntil, limitedFor, fullFor = from, from, 0, 0
   for _, other in ipairs(allStarts) do
     local at, run = other.at, other.runBefore
+    local isOwn = at == start.at and other.id == start.id
+    local fullUntil = not isOwn and other.fullUntil
+    if fullUntil then fullFor = fullFor + math.max(0, fullUntil - math.max(at, began)) end
     if at >= from then
-      if at - from > gap then gap, start.runBefore = at - from, run and at - run.to <= 1000 and run or nil end
-      if at == start.at and other.id == start.id then break end
+      if other.limitedSince then
+        limitedFor, limitedUntil = limitedFor + at - math.max(other.limitedSince, limitedUntil), at
+      elseif at - from > gap then
+        gap, start.runBefore = at - from, run and at - run.to <= 1000 and run or nil
+      end
+      if isOwn then break end
       from, others = at, others + 1
       if other.ready and other.ready.order > own then overtakers = overtakers + 1 end
     end
   end
   start.longestGap, start.otherStarts, start.overtakers = math.max(gap, 0), others, overtakers
+  start.seenFor, start.limitedFor, start.fullFor = start.at - began, limitedFor, fullFor
   start.priority = decimal(read("HGET", start.id, "priority"))
   return start
 end

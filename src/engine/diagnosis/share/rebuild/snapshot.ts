@@ -62,6 +62,9 @@ export function rebuildSnapshot(snapshot: Snapshot, policy: Policy): Snapshot {
     runBefore: run && areTimes(run.from, run.to) ? { id: text('id', run.id), from: run.from, to: run.to } : undefined,
     otherStarts: count(start.otherStarts),
     overtakers: count(start.overtakers),
+    seenFor: duration(start.seenFor),
+    limitedFor: duration(start.limitedFor),
+    fullFor: duration(start.fullFor),
   });
   const key = (part: keyof typeof keys): typeof keys.wait => ({
     count: size(keys[part].count),
