@@ -176,6 +176,7 @@ test.each([
     'a name that is imported twice',
     `import { sep } from 'path'; import { sep } from 'path'; export const a = sep.length;`,
   ],
+  ['a type that is imported and then exported', `import { T } from './types'; export { T }; export const a = 1;`],
   ['`import` with `module.exports`', `import { sep } from 'path'; module.exports = { a: sep.length };`],
   ['`export` with `exports`', 'export const b = 2; exports.a = 1;'],
   ['`export` with `module.exports`', 'export const b = 2; module.exports = { a: 1 };'],

@@ -27,6 +27,9 @@ const SECRET_GROUP = /(?:secrets|credentials|passwords|api_?keys)$/i;
 const PASSES_VALUE_ON =
   /^(?:(?:Parenthesized|Binary|Conditional|Array|Postfix|Await|Member)Expression|TaggedTemplateExpression|PrefixCast|ArrowFunction|Interpolation|TemplateString)$/;
 
+/** The owner of a value that follows `module.exports =` or `export default`. */
+export const WHOLE_MODULE = 'exports';
+
 /** Bounds the work on a very long chain of operators. */
 const MAX_DEPTH = 100;
 
@@ -73,6 +76,7 @@ export function createOwnerFinder(code: string): (node: SyntaxNode) => readonly 
 function findDirectOwners({ parent, from, to }: SyntaxNode, code: string): string[] {
   const isInUrl = matchAt(AFTER_PASSWORD, code, to) && matchAt(BEFORE_PASSWORD, code, from);
   const names = isInUrl || matchAt(LOGIN_CALL, code, from) ? ['password'] : [];
+  if (parent?.name === 'ExportDeclaration') return [WHOLE_MODULE];
   // The colon of `a ? b : c` does not make `b` a name.
   if (parent?.name === 'ConditionalExpression') return names;
   const name = (matchAt(ASSIGNED_TO, code, from) ?? matchAt(NAMED_BY_ARGUMENT, code, from))?.[1];

@@ -28,7 +28,7 @@ export interface ParsedCode {
   readonly spans: readonly Span[];
 }
 
-const READS = new Set(['VariableName', 'MemberExpression', 'CallExpression', 'PatternProperty']);
+const READS = new Set(['VariableName', 'MemberExpression', 'CallExpression', 'PatternProperty', 'ImportDeclaration']);
 const REGEXP_CALL = /(?<=\bRegExp\(\s*(?:String\.raw)?)/y;
 /** A pasted setting whose value starts with a slash is not a regular expression. */
 const SETTING_VALUE = /(?<=^(?:export )?[A-Z][A-Z\d_]*=)/my;

@@ -60,6 +60,17 @@ describe('a value that the program passes as a password is replaced and listed',
       `import { LOGIN } from './settings'; f({ password: LOGIN });`,
     ],
     ['settings.js', `export const login = '${PASSWORD}';`, `import { login as password } from './settings';`],
+    [
+      'settings.js',
+      `export const login = '${PASSWORD}';`,
+      `import { login as a } from './settings'; f({ password: a });`,
+    ],
+    ['login.js', `export default '${PASSWORD}';`, `import a from './login'; f({ password: a });`],
+    [
+      'login.js',
+      `module.exports = process.env.A || '${PASSWORD}';`,
+      `const a = require('./login'); f({ password: a });`,
+    ],
     ['default.json', `{ "redis": { "login": "${PASSWORD}" } }`, `f({ password: config.get('redis.login') });`],
     ['.env', `CACHE={"login":"${PASSWORD}"}`, 'f({ password: JSON.parse(process.env.CACHE).login });'],
   ])('in another tab, %s: %s', (name, source, main) => {

@@ -1,5 +1,5 @@
 /** Finds the variables, properties and settings that a program passes as a password, whatever they are called. */
-import { createOwnerFinder, type SyntaxNode } from './owners.ts';
+import { createOwnerFinder, WHOLE_MODULE, type SyntaxNode } from './owners.ts';
 import type { ParsedCode } from './parse.ts';
 import { isPasswordName } from './recognise.ts';
 
@@ -7,7 +7,11 @@ import { isPasswordName } from './recognise.ts';
 interface Reference {
   readonly name: string;
   readonly owners: readonly string[];
+  /** Set if the owner is only another name for it, as in an import or a destructuring pattern. */
+  readonly isRenamed?: boolean;
 }
+
+type FindOwners = (node: SyntaxNode) => readonly string[];
 
 const SETTING_NAME = /^[A-Z][A-Z\d_]*$/;
 
@@ -17,31 +21,31 @@ export function findPasswordNames(files: readonly ParsedCode[]): Set<string> {
     const findOwners = createOwnerFinder(code);
     return reads.flatMap((node) => readReferences(node, code, findOwners));
   });
-  const givenTo = (receivers: ReadonlySet<string>): string[] =>
-    references.filter(({ owners }) => owners.some((owner) => receivers.has(owner))).map(({ name }) => name);
+  const givenTo = (receivers: readonly string[]): Reference[] => {
+    const names = new Set(receivers);
+    return references.filter(({ owners }) => owners.some((owner) => names.has(owner)));
+  };
   const passwords = [...new Set(references.flatMap(({ owners }) => owners))].filter(isPasswordName);
-  const passed = new Set(givenTo(new Set(passwords)));
-  // A variable that is passed as a password often gets its value from a setting.
-  return new Set([...passed, ...givenTo(passed).filter((name) => SETTING_NAME.test(name))]);
+  const passed = givenTo(passwords).map(({ name }) => name);
+  // A variable that is passed as a password often gets its value from a setting or another tab.
+  const sources = givenTo(passed).filter(({ name, isRenamed }) => isRenamed ?? SETTING_NAME.test(name));
+  return new Set([...passed, ...sources.map(({ name }) => name)]);
 }
 
-function readReferences(
-  node: SyntaxNode,
-  code: string,
-  findOwners: (node: SyntaxNode) => readonly string[],
-): Reference[] {
+function readReferences(node: SyntaxNode, code: string, findOwners: FindOwners): Reference[] {
   const textOf = (part: SyntaxNode | null | undefined): string =>
     part ? code.slice(part.from, part.to).replaceAll(/^["'`#]|["'`]$/g, '') : '';
-  // As in `const { REDIS_KEY: password } = process.env` and `import { REDIS_KEY as password }`.
-  if (node.name === 'PatternProperty')
-    return [{ name: textOf(node.firstChild), owners: [textOf(node.getChild('VariableDefinition'))] }];
+  const rename = (name: string, to: SyntaxNode | null): Reference[] =>
+    to ? [{ name, owners: [textOf(to)], isRenamed: true }] : [];
+  if (node.name === 'PatternProperty') return rename(textOf(node.firstChild), node.getChild('VariableDefinition'));
+  if (node.name === 'ImportDeclaration') return rename(WHOLE_MODULE, node.getChild('VariableDefinition'));
   if (/^(?:Import|Export)Group$/.test(node.parent?.name ?? ''))
-    return node.nextSibling?.name === 'as'
-      ? [{ name: textOf(node), owners: [textOf(node.nextSibling.nextSibling)] }]
-      : [];
+    return node.nextSibling?.name === 'as' ? rename(textOf(node), node.nextSibling.nextSibling) : [];
   const name = textOf(findName(node));
   if (!name || isContainer(node)) return [];
   const owners = findOwners(node);
+  if (node.firstChild?.name === 'VariableName' && textOf(node.firstChild) === 'require')
+    return [{ name: WHOLE_MODULE, owners, isRenamed: true }];
   // A setting such as `redis.key` is stored under its last part.
   return [...new Set([name, name.split(/[.:]/).at(-1)!])].map((each) => ({ name: each, owners }));
 }
