@@ -88,7 +88,6 @@ function instrument(code: string, isModule: boolean, offset: number): CompiledPr
   const positionOf = (node: AnyNode): number => offset + node.loc!.start.line;
   const program = parseProgram(code);
   const links = readLinks(program);
-  const imported = new Set(links.imports.flatMap(({ bindings }) => bindings.map(({ local }) => local)));
   const getters = [...links.exports].map(([name, local]) => `${EXPORT}(${JSON.stringify(name)},()=>${local});`);
   let hasTopLevelAwait = false;
   let hasImportMeta = false;
@@ -106,7 +105,7 @@ function instrument(code: string, isModule: boolean, offset: number): CompiledPr
       } else if (isAnonymous) wrap(declaration, `const{default:${DEFAULT_EXPORT}}={default:`, '};');
     } else if (node.type === 'ExportNamedDeclaration' || /^(?:Import|ExportAll)Declaration$/.test(node.type)) {
       replace({ start: node.start, end: ('declaration' in node && node.declaration?.start) || node.end }, ';');
-    } else if (node.type === 'Identifier' && imported.has(node.name)) {
+    } else if (node.type === 'Identifier' && links.importedNames.has(node.name)) {
       // Imports are found through `with`, which would otherwise pass its object as `this`.
       if (isCalled(node, ancestors.at(-2)!)) wrap(node, '(0,', ')');
     } else if (node.type === 'SwitchCase' || node.type === 'StaticBlock') {

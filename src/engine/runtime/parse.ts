@@ -1,4 +1,5 @@
 import { Parser, type AnyNode, type Options, type Program } from 'acorn';
+import { allowRepeatedImports } from './syntax.ts';
 
 export const MISSING_ASYNC =
   'await is only valid in async functions and at the top level of a module. Add async to the function that contains it.';
@@ -14,21 +15,8 @@ const Base = Parser as unknown as new (
   checkExport(): void;
 };
 
-/** Accepts a name that is imported or exported twice, because readers paste several files into one tab. */
-class LenientParser extends Base {
-  #isImporting = false;
-
-  override parseImport(node: AnyNode): AnyNode {
-    this.#isImporting = true;
-    const declaration = super.parseImport(node);
-    this.#isImporting = false;
-    return declaration;
-  }
-
-  override declareName(...args: unknown[]): void {
-    if (!this.#isImporting) super.declareName(...args);
-  }
-
+/** Also accepts a name that is exported twice, because readers paste several files into one tab. */
+class LenientParser extends allowRepeatedImports(Base) {
   override checkExport(): void {}
 }
 

@@ -44,10 +44,10 @@ function link(file: ProgramFile, files: readonly ProgramFile[], locals: readonly
     const tab = resolveTab(specifier, file, files);
     return `${tab && isAsyncTab(tab, files) ? 'await ' : ''}${LOAD}(${index});`;
   });
-  const imported = new Set(program.imports.flatMap(({ bindings }) => bindings.map(({ local }) => local)));
+  const { importedNames } = program;
   // An import such as `URL` hides the local of the same name.
-  const parameters = locals.map((name) => (imported.has(name) ? `$labHidden${name}` : name));
-  const scopes = `with (this.globals) ${imported.size > 0 ? 'with (this.imports)' : ''}`;
+  const parameters = locals.map((name) => (importedNames.has(name) ? `$labHidden${name}` : name));
+  const scopes = `with (this.globals) ${importedNames.size > 0 ? 'with (this.imports)' : ''}`;
   // The wrapper stays on the first line so that stack traces have the reader's line numbers.
   const wrapper = `(function () { ${scopes} return (${parameters.join()}) => ${isAsync ? 'async ' : ''}function () {`;
   const body = program.prologue + imports.join('') + program.body;

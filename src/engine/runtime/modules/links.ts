@@ -1,6 +1,7 @@
 /** Reads a file's imports and exports from its syntax tree. */
 import type { AnyNode, ExportDefaultDeclaration, Identifier, Literal, Program } from 'acorn';
 import { full } from 'acorn-walk';
+import { namesIn } from '../syntax.ts';
 
 /** The variable that holds a default export which has no name of its own. */
 export const DEFAULT_EXPORT = '$labDefault';
@@ -25,6 +26,8 @@ export interface StaticImport {
 
 export interface Links {
   readonly imports: readonly StaticImport[];
+  /** The variables that the imports define. */
+  readonly importedNames: ReadonlySet<string>;
   /** Every specifier that is written out, including those of `require()` and `import()`. */
   readonly specifiers: readonly string[];
   /** The variable behind each exported name. */
@@ -41,32 +44,16 @@ function readString(node: AnyNode | undefined): string | undefined {
   return node?.type === 'Literal' && typeof node.value === 'string' ? node.value : undefined;
 }
 
-/** The variables that a declaration or a pattern declares. */
+/** The variables that a statement declares. */
 function listDeclared(node: AnyNode | null | undefined): string[] {
-  switch (node?.type) {
-    case 'Identifier':
-      return [node.name];
-    case 'VariableDeclaration':
-      return node.declarations.flatMap(({ id }) => listDeclared(id));
-    case 'FunctionDeclaration':
-    case 'ClassDeclaration':
-      return listDeclared(node.id);
-    case 'ObjectPattern':
-      return node.properties.flatMap((each) => listDeclared(each.type === 'Property' ? each.value : each));
-    case 'ArrayPattern':
-      return node.elements.flatMap(listDeclared);
-    case 'AssignmentPattern':
-      return listDeclared(node.left);
-    case 'RestElement':
-      return listDeclared(node.argument);
-    default:
-      return [];
-  }
+  const hasName = node?.type === 'FunctionDeclaration' || node?.type === 'ClassDeclaration';
+  const declarations = node?.type === 'VariableDeclaration' ? node.declarations : hasName ? [node] : [];
+  return declarations.flatMap(({ id }) => namesIn(id)).map(({ name }) => name);
 }
 
 /** The name of the function or class that is the default export, or else `DEFAULT_EXPORT`. */
 export const defaultVariable = ({ declaration }: ExportDefaultDeclaration): string =>
-  (declaration.type.endsWith('Declaration') && listDeclared(declaration as AnyNode)[0]) || DEFAULT_EXPORT;
+  listDeclared(declaration as AnyNode)[0] ?? DEFAULT_EXPORT;
 
 export function readLinks(program: Program): Links {
   const nodes: AnyNode[] = [];
@@ -112,5 +99,12 @@ export function readLinks(program: Program): Links {
     else if (node.type === 'MemberExpression')
       hasCommonJsExports ||= isNamed(node.object, 'module') && isNamed(node.property, 'exports');
   }
-  return { imports, specifiers: specifiers.filter((each) => each !== undefined), exports, hasCommonJsExports };
+  const importedNames = new Set(imports.flatMap(({ bindings }) => bindings.map(({ local }) => local)));
+  return {
+    imports,
+    importedNames,
+    specifiers: specifiers.filter((each) => each !== undefined),
+    exports,
+    hasCommonJsExports,
+  };
 }

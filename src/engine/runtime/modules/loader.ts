@@ -80,7 +80,7 @@ export class ModuleLoader {
     };
     const program = linkTab(file, this.#files, Object.keys(locals));
     const imports: object = Object.create(null);
-    for (const { local } of program.imports.flatMap(({ bindings }) => bindings))
+    for (const local of program.importedNames)
       bindImport(imports, local, () => {
         throw new ReferenceError(`Cannot access '${local}' before initialization`);
       });

@@ -1,5 +1,6 @@
 import { tsPlugin } from '@sveltejs/acorn-typescript';
 import { Parser, type AnyNode, type Options, type Position, type Program, type TokenType } from 'acorn';
+import { allowRepeatedImports } from '#engine/runtime/index.ts';
 
 /** The members of Acorn's parser that its plugins override or call. Acorn publishes no types for them. */
 interface ParserInternals {
@@ -57,10 +58,9 @@ export const OPTIONS: Options = {
 };
 
 /** Reads JavaScript and TypeScript alike, because either may be pasted into any tab. */
-export class StrictParser extends (Parser.extend(tsPlugin()) as unknown as ParserClass) {
+export class StrictParser extends allowRepeatedImports(Parser.extend(tsPlugin()) as unknown as ParserClass) {
   /** How often the parser has tried one of several readings at each position. */
   readonly #attempts = new Map<number, number>();
-  #isInImport = false;
 
   constructor(input: string, onToken?: Options['onToken']) {
     super({ ...OPTIONS, ...(onToken && { onToken }) }, input);
@@ -81,17 +81,5 @@ export class StrictParser extends (Parser.extend(tsPlugin()) as unknown as Parse
     if (attempts > MAX_ATTEMPTS) throw new RangeError('The code is nested too deeply');
     this.#attempts.set(this.start, attempts);
     return super.tryParse(parse);
-  }
-
-  override parseImport(node: AnyNode): AnyNode {
-    this.#isInImport = true;
-    const declaration = super.parseImport(node);
-    this.#isInImport = false;
-    return declaration;
-  }
-
-  /** The lab accepts a name that is imported twice, as it often is when several snippets are pasted together. */
-  override declareName(...args: unknown[]): void {
-    if (!this.#isInImport) super.declareName(...args);
   }
 }

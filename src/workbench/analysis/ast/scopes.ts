@@ -1,4 +1,5 @@
 import type { AnyNode, Identifier } from 'acorn';
+import { namesIn } from '#engine/runtime/index.ts';
 import { isFunction, parentOf } from './tree.ts';
 import { asEnum } from './typescript.ts';
 
@@ -26,23 +27,6 @@ export interface Scopes {
 }
 
 const SCOPE = /Function|^(?:BlockStatement|StaticBlock|SwitchStatement|For\w*Statement|CatchClause|ClassExpression)$/;
-
-function namesIn(pattern: AnyNode | null | undefined): Identifier[] {
-  switch (pattern?.type) {
-    case 'Identifier':
-      return pattern.name ? [pattern] : [];
-    case 'ObjectPattern':
-      return pattern.properties.flatMap((part) => namesIn(part.type === 'Property' ? part.value : part));
-    case 'ArrayPattern':
-      return pattern.elements.flatMap(namesIn);
-    case 'AssignmentPattern':
-      return namesIn(pattern.left);
-    case 'RestElement':
-      return namesIn(pattern.argument);
-    default:
-      return [];
-  }
-}
 
 /** False for property names, labels and the like. */
 function isReference(node: Identifier): boolean {
