@@ -37,7 +37,7 @@ export function explainWait(start: LateStart, queue: ObservedQueue): Explanation
 
 function explainPause(start: LateStart, { activity }: ObservedQueue): Explanation | undefined {
   const { paused = -Infinity, resumed = -Infinity } = activity.events;
-  if (paused > resumed || !coversHalf(start, paused, resumed)) return undefined;
+  if (!coversHalf(start, paused, resumed)) return undefined;
   return {
     cause: `The queue was paused, and was resumed ${duration(start.at - resumed)} before that job started.`,
     fix: 'No job starts during a pause, even if it is due. If the pause wasn’t planned, find out what started it.',
