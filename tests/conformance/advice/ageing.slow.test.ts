@@ -101,7 +101,7 @@ describe.each(BULLMQ_VERSIONS)('ageing on BullMQ $version', ({ bullmq }) => {
     ['low', false],
     ['high', true],
   ])('after a handler postpones a low job, runs the %s one first if updating is %s', async (first, isUpdated) => {
-    expect(LESSON).toContain('a handler’s `moveToDelayed()` leave a job’s old priority');
+    expect(LESSON).toContain('a handler’s `moveToDelayed()` don’t change a job’s priority');
     const { add, agedPriority, take } = await open();
     await add('low', 'low');
     const job = await take();
