@@ -42,6 +42,8 @@ test('the first result for each of these problems is its explanation', () => {
     'opts.priority is stale after changePriority': '/field-notes/to-the-back-of-its-tier/',
     'job ignores its delay': '/field-notes/the-workers-clock/',
     'my limiter allows 20 a minute but only 4 jobs run': '/field-notes/rate-limit-429/',
+    'Retry-After': '/field-notes/rate-limit-429/',
+    'retry after header': '/field-notes/rate-limit-429/',
     'Retry does not work with flows': '/field-notes/backoff-never-runs/',
     moveToFailed: '/field-notes/completed-by-hand/',
     'wrong score': '/field-notes/rounded-scores/',

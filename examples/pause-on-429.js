@@ -17,15 +17,15 @@ async function callApi() {
   const status = statuses.shift();
   console.log(`the API replies ${status}`);
   const headers = new Map([['retry-after', '1']]);
-  return { ok: status === 200, status, headers };
+  return { status, headers };
 }
 
 // #region shown
 await queue.setGlobalRateLimit(3, 2000); // About 90 jobs a minute.
 
 async function handler(job, token) {
-  const { ok, status, headers } = await callApi(job.data);
-  if (ok) return;
+  const { status, headers } = await callApi(job.data);
+  if (status < 300) return;
   // Each API has its own way to say this.
   const isOneRecipient = headers.get('limit-scope') === 'recipient';
   if (status !== 429 || isOneRecipient) throw new Error(`Status ${status}`);
@@ -33,7 +33,8 @@ async function handler(job, token) {
   const pause = Math.ceil(Number(headers.get('retry-after')) || 30) * 1000;
   await queue.rateLimit(pause);
   if (job.attemptsStarted < 5) throw Worker.RateLimitError();
-  await job.moveToDelayed(Date.now() + job.attemptsStarted * pause, token);
+  const timeForOthers = job.attemptsStarted * Math.min(pause, 600_000);
+  await job.moveToDelayed(Date.now() + pause + timeForOthers, token);
   throw new DelayedError();
 }
 

@@ -58,6 +58,8 @@ const PHRASES: readonly (readonly [RegExp, string])[] = [
   [/\b(?:daylight.savings?(?: time)?|summer time|clocks? changes?)\b/gi, 'dst'],
   [/\btime.zone/gi, 'timezone'],
   [/\bback.off\b/gi, 'backoff'],
+  // The HTTP header would otherwise be read as “retry”.
+  [/\bretry(?:-after\b| after(?= header))/gi, 'retryafter'],
   [/\b(?:more than once|a second time|(?:two|multiple|several) times)\b/gi, 'twice'],
   // People who mention “the same job” have seen it twice.
   [/\bsame (?=(?:job|task|message)\b(?! (?:id|name)))/gi, 'twice '],

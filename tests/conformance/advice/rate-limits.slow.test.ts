@@ -1,10 +1,11 @@
 /** Runs the listing of the note on rate limits, with work that arrives at awkward moments. */
+import axios from 'axios';
 import { describe, expect, test } from 'vitest';
 import { readMarkedExample } from '#course/lesson/code/example-files.ts';
 import { findRegions } from '#course/lesson/code/example-source.ts';
-import { MINUTE } from '#lib/time.ts';
+import { DAY, HOUR, MINUTE } from '#lib/time.ts';
 import { BULLMQ_VERSIONS } from '../../helpers/lived-in-queue.ts';
-import { runCode } from '../../helpers/recipe.ts';
+import { loadFunction, runCode } from '../../helpers/recipe.ts';
 import { ADVICE_TEXT } from './advice-text.ts';
 import { startOnFakeClock, tick } from './fake-clock.ts';
 
@@ -15,20 +16,30 @@ const campaign = (size, opts) => Array.from({ length: size }, (_, n) => ({ name:
 const countBusiestMinute = (sent) =>
   Math.max(...sent.map((first) => sent.filter(({ at }) => at >= first.at && at < first.at + MINUTE).length));
 
+const withFetch = (fetch) => fetch();
+const withAxios = (config) => (fetch) =>
+  axios.get('http://127.0.0.1/', { adapter: 'fetch', env: { fetch }, ...config });
+
 describe.each(BULLMQ_VERSIONS)('on BullMQ $version', ({ bullmq }) => {
-  /** Runs the listing in two workers. `refuse` returns the headers of a 429, or nothing to accept the request. */
-  async function startService(refuse = () => undefined) {
+  /**
+   * Runs the listing in two workers.
+   * @param refuse returns the headers of a 429, with any other `status` among them, or nothing to accept the request
+   * @param client calls the mock API with an HTTP client
+   */
+  async function startService(refuse = () => undefined, client = withFetch) {
     const { redis, own } = startOnFakeClock();
     const { connection } = redis;
     const queue = own(new bullmq.Queue('mail', { connection }));
     const began = Date.now();
     const sent = [];
-    async function callApi({ to } = {}) {
+    async function respond(to) {
       const at = Date.now() - began;
       const refusal = await refuse(to, at);
       if (!refusal) sent.push({ to, at });
-      return { ok: !refusal, status: refusal ? 429 : 200, headers: new Headers(refusal || {}) };
+      const { status = 429, ...headers } = refusal || { status: 200 };
+      return new Response(null, { status, headers });
     }
+    const callApi = ({ to } = {}) => client(() => respond(to));
     for (let n = 0; n < 2; n++) {
       own(await runCode(`${LISTING}\nreturn worker;`, { ...bullmq, queue, connection, callApi }));
     }
@@ -67,11 +78,12 @@ describe.each(BULLMQ_VERSIONS)('on BullMQ $version', ({ bullmq }) => {
     expect(sent.map(({ to }) => to)).toContain('urgent');
   });
 
-  test('a burst of 20 takes between 12 and 15 seconds', async () => {
+  test('a burst of 20 takes 12 seconds', async () => {
+    expect(NOTE).toContain('a burst of 20 takes 12 seconds');
     const { queue, sent } = await startService();
     await queue.addBulk(campaign(20));
     await tick(15_000);
-    expect(sent[19].at).toBeGreaterThanOrEqual(12_000);
+    expect(Math.round(sent[19].at / 1000)).toBe(12);
   });
 
   test('a 429 that concerns one recipient fails that job without pausing the queue', async () => {
@@ -80,6 +92,111 @@ describe.each(BULLMQ_VERSIONS)('on BullMQ $version', ({ bullmq }) => {
     await queue.addBulk(campaign(50));
     await tick(35_000);
     expect([sent.length, await job.getState()]).toEqual([50, 'failed']);
+  });
+
+  test.each([
+    ['the default options', 'failed', {}],
+    ['attempts and no backoff', 'failed', { attempts: 3 }],
+    ['a backoff that is too short', 'failed', { attempts: 3, backoff: 5000 }],
+    ['a backoff that outlasts the limit', 'completed', { attempts: 3, backoff: 2 * MINUTE }],
+  ])('when one recipient is limited for a minute, a job with %s is %s', async (_, state, opts) => {
+    expect(NOTE).toContain('needs `attempts`, and a `backoff` that outlasts the limit');
+    const { queue } = await startService((_to, at) => at < MINUTE && { 'limit-scope': 'recipient' });
+    const job = await queue.add('first', {}, opts);
+    await tick(3 * MINUTE);
+    expect(await job.getState()).toBe(state);
+  });
+
+  test('one customer’s webhook delays the others if a 429 pauses the queue, but not if it is an ordinary error', async () => {
+    expect(NOTE).toContain('only if every job in it calls the same API');
+    // The listing throws an ordinary error for this header, which a webhook's endpoint never sends.
+    let headers = { 'retry-after': '10' };
+    const { queue, sent } = await startService((to) => to === 'full' && headers);
+    async function isOtherCustomerPrompt() {
+      const job = await queue.add('webhook', { to: 'full' }, { attempts: 2, backoff: HOUR });
+      await tick(100);
+      const before = sent.length;
+      await queue.add('webhook', { to: 'other' });
+      await tick(100);
+      await job.remove();
+      return sent.length > before;
+    }
+    expect(await isOtherCustomerPrompt()).toBe(false);
+    await tick(MINUTE);
+    headers = { ...headers, 'limit-scope': 'recipient' };
+    expect(await isOtherCustomerPrompt()).toBe(true);
+  });
+
+  test.each([
+    ['fetch', withFetch],
+    ['axios', withAxios()],
+    ['axios and validateStatus: null', withAxios({ validateStatus: null })],
+  ])('with %s, a request that succeeds is sent once', async (_, client) => {
+    const { queue, sent } = await startService(undefined, client);
+    const job = await queue.add('first', {}, { attempts: 5 });
+    await tick(10_000);
+    expect([sent.length, await job.getState()]).toEqual([1, 'completed']);
+  });
+
+  test.each([
+    ['fails the job by default', undefined, 'failed'],
+    ['pauses the queue if validateStatus is null', { validateStatus: null }, 'waiting'],
+  ])('with axios, a 429 %s', async (_, config, state) => {
+    expect(NOTE).toContain('With axios, pass `validateStatus: null`');
+    const { queue } = await startService(() => ({ 'retry-after': '60' }), withAxios(config));
+    const job = await queue.add('first', {});
+    await tick(50_000);
+    expect([await job.getState(), (await queue.getRateLimitTtl()) > 0]).toEqual([state, state === 'waiting']);
+  });
+
+  test.each([
+    ['an hour after four short pauses', { 'retry-after': '1' }, HOUR],
+    ['a day after four server errors', { status: 500 }, DAY],
+  ])('a job that is told to wait %s is postponed for only 50 minutes more', async (_, refusal, pause) => {
+    const refusals = [...Array(4).fill(refusal), { 'retry-after': String(pause / 1000) }];
+    const { queue } = await startService(() => refusals.shift());
+    const { id } = await queue.add('first', {}, { attempts: 5, backoff: 100 });
+    await tick(MINUTE);
+    expect((await queue.getJob(id)).delay).toBe(pause + 50 * MINUTE);
+  });
+
+  test('later jobs overtake a postponed job', async () => {
+    const { queue, sent } = await startService((to, at) => to === 'first' && at < 9000 && { 'retry-after': '2' });
+    await queue.add('offer', { to: 'first' });
+    await tick(9000);
+    await queue.add('offer', { to: 'later' });
+    await tick(MINUTE);
+    expect(sent.map(({ to }) => to)).toEqual(['later', 'first']);
+  });
+
+  test('five jobs that are always refused pause the queue less and less often', async () => {
+    const refusedAt = [];
+    const { queue } = await startService((_, at) => refusedAt.push(at) && { 'retry-after': '2' });
+    await queue.addBulk(campaign(5));
+    await tick(20 * MINUTE);
+    const pausedFor = refusedAt.filter((at) => at >= 15 * MINUTE).length * 2000;
+    expect(pausedFor).toBeLessThan((5 * MINUTE) / 4);
+  });
+
+  test.each([
+    ['stays where it is', 'failed', false],
+    ['moves after each 429', 'delayed', true],
+  ])('a refused job whose deadline %s ends up %s', async (_, state, movesDeadline) => {
+    expect(ADVICE_TEXT.get('note skip-late-job')).toContain('only when the work’s real due time changes');
+    const { redis, own } = startOnFakeClock();
+    const queue = own(new bullmq.Queue('mail', { connection: redis.connection }));
+    const callApi = () => new Response(null, { status: 429, headers: { 'retry-after': '10' } });
+    const send = loadFunction(LISTING, 'handler', { ...bullmq, queue, callApi });
+    async function handler(job, token) {
+      if (Date.now() > job.data.deadline) throw new bullmq.UnrecoverableError('too late');
+      if (movesDeadline) await job.updateData({ deadline: Date.now() + 10 * MINUTE });
+      await send(job, token);
+    }
+    await queue.setGlobalRateLimit(3, 2000);
+    own(new bullmq.Worker('mail', handler, { connection: redis.connection }));
+    const job = await queue.add('code', { deadline: Date.now() + 10 * MINUTE });
+    await tick(20 * MINUTE);
+    expect(await job.getState()).toBe(state);
   });
 
   test.each([
