@@ -3,6 +3,7 @@ import { Worker } from 'bullmq';
 import { describe, expect } from 'vitest';
 import { runSource } from '#engine/runtime/testing/run-source.ts';
 import { direct, test, until } from '../../helpers/deployment.ts';
+import { runProgram } from '../../helpers/run-program.ts';
 import { ADVICE_TEXT } from './advice-text.ts';
 
 const PRELUDE = `import { Queue, Worker } from 'bullmq';
@@ -19,7 +20,7 @@ async function losesLock(handler: string, concurrency: number, lockDuration: num
       .on('error', (error) => console.log(error.message));
     await sleep(${(at * lockDuration) / 4});
     await queue.addBulk(Array(${concurrency}).fill({ name: 'resize', data: {} }));`,
-    { duration: 300_000 },
+    { duration: 900_000 },
   );
   expect(errors).toEqual([]);
   if (printed.some((line) => line.includes('Missing lock'))) return true;
@@ -34,6 +35,8 @@ async function sweep(handler: string, concurrency: number, lockDuration: number)
 }
 
 describe('a handler that blocks for 20 seconds at a time', () => {
+  const LESSON = ADVICE_TEXT.get('lesson production/stalled-jobs');
+
   describe.each([
     ['in five jobs at a time', 5, 'await sleep(2000); block(20_000)'],
     [
@@ -46,12 +49,62 @@ describe('a handler that blocks for 20 seconds at a time', () => {
       expect(await sweep(handler, concurrency, 44_000)).toContain(true);
     });
 
-    test('keeps a lock of three times that for each concurrent job', async () => {
-      expect(ADVICE_TEXT.get('lesson production/stalled-jobs')).toMatch(/by `concurrency`.+at least three times that/);
-      expect(await sweep(handler, concurrency, 3 * 20_000 * concurrency)).toEqual([false, false, false]);
+    test('keeps a lock of ten times that for each concurrent job', async () => {
+      expect(LESSON).toContain('ten times the longest block, multiplied by the total `concurrency`');
+      expect(await sweep(handler, concurrency, 10 * 20_000 * concurrency)).toEqual([false, false, false]);
     });
   });
+
+  test.each([
+    ['loses the default lock', 30_000, 'Missing lock'],
+    ['keeps a lock that follows the rule', 10 * 20_000 * 3, 'completed'],
+  ])('stops another worker in its process, which %s', async (_, lockDuration, outcome) => {
+    expect(LESSON).toContain('Set it on every worker in that process');
+    const { printed } = await runSource(
+      `${PRELUDE}
+      new Worker('q', () => sleep(5000), { connection: {}, lockDuration: ${lockDuration}, skipStalledCheck: true })
+        .on('completed', () => console.log('completed'))
+        .on('error', (error) => console.log(error.message));
+      await queue.add('email', {});
+      const resize = async () => { await sleep(2000); block(20_000) };
+      new Worker('images', resize, { connection: {}, concurrency: 2, lockDuration: 10 * 20_000 * 3 });
+      await new Queue('images', { connection: {} }).addBulk(Array(2).fill({ name: 'resize', data: {} }));`,
+      { duration: 100_000 },
+    );
+    expect(printed).toContainEqual(expect.stringContaining(outcome));
+  });
 });
+
+// This needs a real process, because it depends on the phase of Node's event loop in which a renewal's reply is read.
+test.for([
+  ['loses', 3, /Missing lock/],
+  ['keeps', 10, /^completed/],
+] as const)(
+  'a handler that blocks twice after each progress report %s a lock of %i times its longest block',
+  async ([, multiple, outcome], { app }) => {
+    const link = await app.link(await app.server());
+    const { stdout } = await runProgram(
+      `import { Queue, Worker } from 'bullmq';
+      const connection = { host: '127.0.0.1', port: Number(process.env.REDIS_PORT) };
+      const block = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 500);
+      async function handler(job) {
+        for (let step = 0; step < 8; step++) {
+          await job.updateProgress(step);
+          block();
+          await new Promise(setImmediate);
+          block();
+        }
+      }
+      const finish = (outcome) => process.stdout.write(outcome, () => process.exit());
+      await new Queue('q', { connection }).add('export', {});
+      new Worker('q', handler, { connection, lockDuration: ${500 * multiple}, skipStalledCheck: true })
+        .on('completed', () => finish('completed'))
+        .on('error', ({ message }) => message.includes('Missing lock') && finish(message));`,
+      link.address.port,
+    );
+    expect(stdout).toMatch(outcome);
+  },
+);
 
 test('recovery takes from about half a minute to over a minute, depending on when the worker dies', async () => {
   const waits = [];
