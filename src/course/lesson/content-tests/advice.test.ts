@@ -44,7 +44,8 @@ test.each([
   ],
   ['giving every member the same score', /give every member the same score/, /BYLEX/],
   ['moving to a new key', /new scores to a new key/, /`ZREM` a job from the old key/],
-  ['WaitingError', /throw a `WaitingError`/, /5\.55/],
+  // Before 5.76.11, a closing worker takes the job again, so close() doesn't return.
+  ['WaitingError', /throw a `WaitingError`/, /5\.77/],
 ])('advice on %s states its condition', (_, advice, condition) => {
   const paragraphs = PARAGRAPHS.filter(({ text }) => advice.test(text));
   expect(paragraphs).not.toEqual([]);

@@ -38,7 +38,7 @@ export const exercise: LessonExercise<Report> = {
   hints: [
     '`worker.close()` waits for the handler, but this handler needs much longer than 10 s. How could it stop early?',
     'Set a flag on `SIGTERM` and check it before each email. You can save the next subscriber with `job.updateData()`.',
-    'To hand the job back, call `await job.moveToWait(token)` and then throw a `WaitingError` (BullMQ 5.55 or later).',
+    'To hand the job back, call `await job.moveToWait(token)` and then throw a `WaitingError` (BullMQ 5.77 or later).',
   ],
   starter: { name: 'worker.js', source: starter },
   solution: patch(
