@@ -24,12 +24,12 @@ function shutDown(worker) {
 
 describe.each(BULLMQ_VERSIONS)('on BullMQ $version', ({ bullmq }) => {
   /** Stops Redis while a worker is idle, or is two seconds from the end of a job. */
-  async function startOutage({ isBusy, overrides }) {
+  async function startOutage({ isBusy, overrides, lockDuration = 30 * MINUTE }) {
     const { redis, own } = startOnFakeClock();
     const queue = own(new bullmq.Queue('mail', { connection: redis.connection }));
     const handler = vi.fn(() => new Promise((resolve) => setTimeout(resolve, 3000)));
     const connection = { ...connectionOptions(redis.connection).worker, ...overrides };
-    const worker = own(new bullmq.Worker('mail', handler, { connection, lockDuration: 30 * MINUTE }));
+    const worker = own(new bullmq.Worker('mail', handler, { connection, lockDuration }));
     const job = isBusy && (await queue.add('invoice', {}));
     await tick(1000);
     redis.stop();
@@ -49,12 +49,29 @@ describe.each(BULLMQ_VERSIONS)('on BullMQ $version', ({ bullmq }) => {
     expect(await stateAfterOutage(ms)).toBe('completed');
   });
 
-  test('without maxRetriesPerRequest: null, a long outage fails a job whose handler succeeded', async () => {
+  test('without maxRetriesPerRequest: null, a long outage fails a job that succeeded and still has its lock', async () => {
     for (const source of ['note max-retries', 'message retries-option']) {
       expect(ADVICE_TEXT.get(source)).not.toContain('options instead');
     }
     expect(await stateAfterOutage(400_000, { maxRetriesPerRequest: 20 })).toBe('failed');
   });
+
+  test.each([null, 20])(
+    'with the default lock and maxRetriesPerRequest: %s, a long outage makes the job run twice',
+    async (maxRetriesPerRequest) => {
+      for (const source of ['note max-retries', 'lesson production/connections']) {
+        expect(ADVICE_TEXT.get(source)).toContain(
+          'if its lock outlasts the outage. With the default lock, that job runs twice',
+        );
+      }
+      const outage = { isBusy: true, overrides: { maxRetriesPerRequest }, lockDuration: 30_000 };
+      const { redis, handler, job } = await startOutage(outage);
+      await tick(400_000);
+      await redis.start();
+      await tick(3 * MINUTE);
+      expect([handler.mock.calls.length, await job.getState()]).toEqual([2, 'completed']);
+    },
+  );
 
   test.each([10_000, 30_000])('an idle worker’s close() hangs if it is called %i ms into an outage', async (at) => {
     expect(ADVICE_TEXT.get('note close-hangs')).toContain('even if the worker is idle');

@@ -5,6 +5,7 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { readMarkedExample } from '#course/lesson/code/example-files.ts';
 import { MINUTE } from '#lib/time.ts';
 import { loadFunction, loadRecipe } from '../../helpers/recipe.ts';
+import { ADVICE_TEXT } from './advice-text.ts';
 import { startOnFakeClock, tick } from './fake-clock.ts';
 
 const START = Date.parse('2030-01-01T00:00Z');
@@ -18,6 +19,12 @@ function start() {
   const work = (handler, options) => own(new Worker('mail', handler, { connection, ...options }));
   return { connection, queue, work };
 }
+
+const loadAgedPriority = () =>
+  loadFunction(readMarkedExample('ageing-priority'), 'agedPriority', {
+    EPOCH: START,
+    PENALTY_MINUTES: { urgent: 0, bulk: 30 },
+  });
 
 /** Checks every ten seconds for ten minutes, and returns the whole minutes before the first report, if any. */
 async function minutesUntilAlert(queue, connection) {
@@ -71,6 +78,40 @@ describe('the health check, with a five-minute threshold', () => {
   });
 });
 
+describe('the age that the health check reports while urgent jobs keep the worker busy', () => {
+  /** Adds an export every minute for 25 minutes, and returns how many minutes the check says the oldest job has waited. */
+  async function reportedAge(priorityOf) {
+    const { connection, queue, work } = start();
+    const client = new Redis(connection);
+    onTestFinished(() => client.disconnect());
+    const add = (tier) => queue.add(tier, {}, { priority: priorityOf(tier) });
+    await add('urgent');
+    const first = await add('bulk');
+    work(() => sleep(MINUTE));
+    for (let minute = 0; minute < 25; minute++) {
+      await add('urgent');
+      await add('bulk');
+      await tick(MINUTE);
+    }
+    await add('urgent');
+    await tick(1000);
+    expect(await first.getState()).toBe('prioritized');
+    await add('urgent');
+    const problems = await loadRecipe('health-check')(queue, client, 0)();
+    return Math.max(...problems.map((problem) => Number(/(\d+) min late/.exec(problem)[1])));
+  }
+
+  test('is right with plain priorities', async () => {
+    expect(await reportedAge((tier) => (tier === 'urgent' ? 1 : 2))).toBe(25);
+  });
+
+  test('is too low with ageing', async () => {
+    expect(ADVICE_TEXT.get('lesson production/monitoring')).toContain('too low by as much as the longest penalty');
+    expect(ADVICE_TEXT.get('lesson production/starvation')).toContain('#when-the-reported-age-is-wrong');
+    expect(await reportedAge(loadAgedPriority())).toBe(10);
+  });
+});
+
 test.each([30_000, 59_999, 60_000, 61_000, 121_000, 600_000])(
   'an upsert after %i ms keeps the pending run of a scheduler that uses every',
   async (at) => {
@@ -93,8 +134,7 @@ test.each([0, 30_000, 59_999])(
   'a job that is added %i ms into a minute is overtaken 29 minutes later, but not 30 minutes later',
   async (at) => {
     const { queue, work } = start();
-    const variables = { EPOCH: START, PENALTY_MINUTES: { urgent: 0, bulk: 30 } };
-    const agedPriority = loadFunction(readMarkedExample('ageing-priority'), 'agedPriority', variables);
+    const agedPriority = loadAgedPriority();
     const add = (name, tier) => queue.add(name, {}, { priority: agedPriority(tier) });
     await tick(at);
     await add('export', 'bulk');
