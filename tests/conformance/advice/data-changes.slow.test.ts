@@ -586,7 +586,7 @@ const HANDLERS: readonly Advice[] = [
     title: 'jobs back off after a 429',
     says: {
       // Postponing a refused job is in `rate-limits.slow.test.ts`.
-      'note rate-limit-429': '`queue.rateLimit(ms)` and then throw…postpone it with `job.moveToDelayed()`',
+      'note rate-limit-429': '`queue.rateLimit(ms)`…and then throw…postpone it with `job.moveToDelayed()`',
       'note rate-limited-tie': '`queue.rateLimit()` first',
     },
     follow: () =>
