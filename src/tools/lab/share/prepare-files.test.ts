@@ -70,6 +70,7 @@ describe('a settings tab', () => {
     'MAILER=0123456789abcdef0123456789abcdef',
     'HEROKU=123e4567-e89b-12d3-a456-426614174000',
     'QUEUE_AUTH=swordfish',
+    'EXCHANGE_PASSWORD=swordfish',
     'REDIS_CACHE_KEY=x9Qp2LmV7rTz4KbN1cWy8A',
     'WEATHER_APP_ID=0123456789abcdef0123456789abcdef',
     'SESSION_ID=x9Qp2LmV7rTz4KbN1cWy8A',
@@ -173,6 +174,9 @@ describe('code', () => {
     "fetch('https://example.com/?token=%');",
     "const REDIS_AUTH = '%';",
     "if (token !== '%') stop();",
+    "const exchangePassword = '%';",
+    "const PRESET_PASSWORD = '%';",
+    "const exchangePasswordFallback = '%';",
   ])('replaces a plain word in %s', (template) => {
     expect(shareCode(template.replaceAll('%', 'swordfish'))).toBe(template.replaceAll('%', 'removed-1'));
   });
@@ -296,9 +300,11 @@ describe('code', () => {
     const word = fc.constantFrom(
       ...'Processing Grand Children By Id Sync Html Pdf V2 Length Rhythm Utc 2024 Webhook Retry'.split(' '),
     );
+    // A short name with a capital and two digits has the shape of a chosen password.
     const longName = fc
       .tuple(fc.uniqueArray(word, { minLength: 3, maxLength: 6 }), fc.constantFrom('', '_', '-'))
-      .map(([words, separator]) => `get${separator}${words.join(separator)}`);
+      .map(([words, separator]) => `get${separator}${words.join(separator)}`)
+      .filter((one) => one.length > 20 || !one.includes('2024'));
     const piece = fc.constantFrom(
       'redis:\\/\\/',
       '[^@]+',

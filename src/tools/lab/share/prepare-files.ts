@@ -1,4 +1,5 @@
 import { isEnvFile, type ProgramFile } from '#engine/runtime/index.ts';
+import { ChosenPasswords } from './secrets/chosen-passwords.ts';
 import { cleanCode, scanCode } from './secrets/code.ts';
 import { parseCode } from './secrets/parse.ts';
 import { findPasswordNames } from './secrets/password-names.ts';
@@ -45,8 +46,9 @@ const SHOWN_CHARACTERS = 6;
  */
 export function prepareFiles(originals: readonly ProgramFile[], kept: ReadonlySet<string> = new Set()): PreparedFiles {
   const parsed = originals.map((file) => (isEnvFile(file) ? file.source : parseCode(file)));
-  const scanner = new TextScanner(findPasswordNames(parsed.filter((file) => typeof file !== 'string')));
+  const code = parsed.filter((file) => typeof file !== 'string');
   const program = originals.map(({ source }) => source).join('\n');
+  const scanner = new TextScanner(findPasswordNames(code), new ChosenPasswords(program, code));
   const isUsed = findUsedSettings(originals.flatMap((file) => (isEnvFile(file) ? [] : file.source)).join('\n'));
   const scanned = parsed.map((file) => (typeof file === 'string' ? file : scanCode(file, scanner)));
 

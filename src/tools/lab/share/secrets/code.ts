@@ -44,7 +44,7 @@ export function scanCode(parsed: ParsedCode, scanner: TextScanner): ScannedCode 
     const isNamed = !isLabel && names.some((owner) => isSecretInCode(owner, value));
     if (isNamed && runs.length === 1) markValue(value, scanner);
     if (isNamed && compared) scanner.compared.add(value);
-    if (!isNamed && value.length >= 16 && (names.some(isIdName) || followsIdName(code, node.from + 1)))
+    if (!isNamed && value.length >= 8 && (names.some(isIdName) || followsIdName(code, node.from + 1)))
       scanner.keepId(value);
     return { node, runs, isNamed, isCompared: compared !== undefined && isSecretName(names[0]!) };
   });

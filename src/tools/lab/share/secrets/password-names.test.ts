@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { prepareFiles } from '../prepare-files.ts';
 
-const PASSWORD = 'Tiger79Moon!';
+/** It has no digit, so that its shape doesn't give it away. */
+const PASSWORD = 'Tiger!Moon';
 const share = (tabs) => prepareFiles(Object.entries(tabs).map(([name, source]) => ({ name, source })));
 const sharedText = (tabs) => JSON.stringify(share(tabs).files);
 
@@ -76,6 +77,11 @@ describe('a value that the program passes as a password is replaced and listed',
   ])('in another tab, %s: %s', (name, source, main) => {
     expectReplaced({ [name]: source, 'main.js': main });
   });
+});
+
+test('a setting that another tab exports as its default is one step too far to follow', () => {
+  const tabs = { '.env': `BULL_LOGIN=${PASSWORD}`, 'main.js': `import login from './login'; f({ password: login });` };
+  expect(sharedText({ ...tabs, 'login.js': 'export default process.env.BULL_LOGIN;' })).toContain(PASSWORD);
 });
 
 test('an old value of such a setting is removed from a comment', () => {

@@ -11,9 +11,9 @@ const QUALIFIER =
 const PASSWORD_NAME = /(?:pass(?:word|wd|phrase)?|pwd|(?:^|_)pw)$/;
 const RESEMBLES_SECRET = /(?:by|com|sur)pass$/;
 /** The name of a job, such as `reset-password`. */
-const JOB_NAME = /(?:reset|forgot|change|update)_password$/;
+const JOB_NAME = /(?:^|_)(?:reset|forgot|change|update)_password$/;
 /** A name with one of these is about something that happens to a secret, or where that is recorded. */
-const EVENT = /reset|forgot|change|update|rotat|expir|revok|error|message|event|channel|topic|schedul|_key$/;
+const EVENT = /(?:^|_)(?:reset|forgot|change|update|rotat|expir|revok|error|message|event|channel|topic|schedul)|_key$/;
 const CREDENTIAL_WORD = /password|passwd|secret|api_?key/;
 /** A name with one of these words describes something else, as in `PASSWORD_RESET_QUEUE`. */
 const DESCRIPTION =

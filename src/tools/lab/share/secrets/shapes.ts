@@ -88,12 +88,14 @@ function isUnlikeWords(piece: string): boolean {
   return (piece.match(/[aeiouy]/gi)?.length ?? 0) < 0.27 * length;
 }
 
+export const isGeneratedId = (word: string): boolean => GENERATED_ID.test(word);
+
 /** Whether a word is a generated key, whatever holds it. */
 export function isKey(word: string): boolean {
   if (hasServicePrefix(word) || UUID.test(word)) return true;
   // Code that generates ids often lists the characters that it picks from.
   const isAlphabet = /abcdef|012345|234567|bcdfgh/i.test(word) && new Set(word).size === word.length;
-  if (isAlphabet || GENERATED_ID.test(word)) return false;
+  if (isAlphabet || isGeneratedId(word)) return false;
   const body = withoutLeadingWords(word);
   // Hyphens and underscores can break a key into pieces that are as short as words.
   return looksGenerated(body) || (/[_-]/.test(body) && hasJumbledCase(body) && hasRarePairs(body.slice(0, 200)));

@@ -1,4 +1,5 @@
 import { replaceLogins } from '#lib/url-login.ts';
+import type { ChosenPasswords } from './chosen-passwords.ts';
 import { listIdWords, markKeys } from './keys.ts';
 import { Markers } from './markers.ts';
 import { FIELD, NAMED_VALUES, PRIVATE_KEY, SETTING, type NamedValue } from './named-values.ts';
@@ -18,9 +19,11 @@ export class TextScanner {
   /** A program is cleaned more than once, and this part of the result doesn't change. */
   readonly #withoutNamed = new Map<string, string>();
   readonly #passwordNames: ReadonlySet<string>;
+  readonly #chosenPasswords: ChosenPasswords;
 
   /** @param passwordNames the names of the values that the program passes as a password */
-  constructor(passwordNames: ReadonlySet<string>) {
+  constructor(passwordNames: ReadonlySet<string>, chosenPasswords: ChosenPasswords) {
+    this.#chosenPasswords = chosenPasswords;
     this.#passwordNames = passwordNames;
   }
 
@@ -29,20 +32,21 @@ export class TextScanner {
     return this.#passwordNames.has(name) ? 'password' : name;
   }
 
-  /** Stops a value that the code names as an id from being taken for a key, wherever the code repeats it. */
+  /** Stops a value that the code names as an id from being taken for a secret, wherever the code repeats it. */
   keepId(value: string): void {
     for (const word of listIdWords(value)) this.#ids.add(word);
+    this.#chosenPasswords.keepId(value);
   }
 
   /**
-   * Marks URL logins, private keys, values that follow a secret's name, known secrets and generated keys.
+   * Marks URL logins, private keys, values that follow a secret's name, known secrets, generated keys and chosen passwords.
    * @param isWanted which of the known secrets to mark
    */
   string(text: string, isWanted = isDistinctive): string {
     if (text.length < MIN_TEXT) return text;
     if (!this.#withoutNamed.has(text)) this.#withoutNamed.set(text, this.#markNamed(text, PRIVATE_KEY));
     const marked = this.markers.markCopies(this.#withoutNamed.get(text)!, (secret) => isWanted(secret.text));
-    return markKeys(marked, this.markers, this.#ids);
+    return this.#chosenPasswords.mark(markKeys(marked, this.markers, this.#ids), this.markers);
   }
 
   /** A comment can't change the run, so a password that is a plain word goes too. */
