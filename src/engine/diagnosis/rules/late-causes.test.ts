@@ -31,6 +31,8 @@ const GLOBAL_LIMIT = {
   title: expect.stringMatching(/^The global rate limit held/),
   fix: expect.stringContaining('setGlobalRateLimit'),
 };
+const LIMIT_IN_USE = 'The `limiter` key shows that a rate limit is in use, but not whether it was reached then.';
+const UNSEEN = /The events cover only the last \d+ s of that wait\. /;
 const OUTAGE = { title: expect.not.stringContaining('limit'), fix: expect.stringMatching(/^Check in your logs/) };
 
 describe.each([
@@ -64,6 +66,53 @@ describe.each([
       title: expect.stringMatching(/^A rate limit or an outage may have held/),
     });
     expect(await diagnose(program, 125)).toMatchObject(OUTAGE);
+  });
+
+  test.each([
+    ['was down for 80 seconds', jobs(15, delay) + wait(80), 85],
+    [
+      'was busy with one long job after another',
+      jobs(3, '', 'ms: 14_000') + jobs(4, '', 'ms: 8500') + jobs(8, delay),
+      80,
+    ],
+    ['ran one long job among short ones', jobs(1, '', 'ms: 30_000') + jobs(48, '', 'ms: 1000') + jobs(8, delay), 82],
+  ])('get the same verdict with a generous limiter as without it, if the worker %s', async (_case, setup, seconds) => {
+    const without = await diagnose(setup + worker(), seconds);
+    expect(without.verdict).toMatch(delay ? 'warning: started-late' : 'started-late');
+    const result = await diagnose(setup + worker('limiter: { max: 1000, duration: 60_000 }'), seconds);
+    expect(result).toEqual({ ...without, evidence: expect.stringContaining(LIMIT_IN_USE) });
+    expect(result.evidence.replace(` ${LIMIT_IN_USE}`, '')).toBe(without.evidence);
+  });
+
+  test('that a worker’s limiter with a short window made late mention it, but only as evidence', async () => {
+    expect(await diagnose(jobs(70, delay) + worker('limiter: { max: 5, duration: 5000 }'), 68)).toMatchObject({
+      title: expect.not.stringContaining('limit'),
+      evidence: expect.stringContaining(LIMIT_IN_USE),
+    });
+  });
+
+  describe('whose wait is mostly older than the events', () => {
+    const CHECK_LOGS = expect.stringMatching(/^For the rest of the wait, check in your logs/);
+
+    test.each([
+      ['an outage', jobs(600, delay) + wait(85), 117],
+      ['a campaign', jobs(1500, delay), 78],
+    ])('get the global rate limit only as a possible cause after %s', async (_case, setup, seconds) => {
+      expect(await diagnose(limit(20, 1000) + setup + worker(), seconds)).toEqual({
+        verdict: 'note: started-late',
+        title: expect.stringMatching(/^A rate limit or an outage may have held/),
+        evidence: expect.stringMatching(new RegExp(`${UNSEEN.source}.+ 20 jobs every 1 s`)),
+        fix: CHECK_LOGS,
+      });
+    });
+
+    test('get the global concurrency only as a possible cause', async () => {
+      const program = concurrency(2) + jobs(600, delay, 'ms: 100') + wait(85) + worker('concurrency: 5');
+      expect(await diagnose(program, 119)).toMatchObject({
+        evidence: expect.stringMatching(new RegExp(`${UNSEEN.source}.+ global concurrency limit`)),
+        fix: CHECK_LOGS,
+      });
+    });
   });
 
   test.each([
@@ -110,6 +159,14 @@ test('a pause is named although more than 100 jobs have finished since', async (
   expect((await diagnose(program, 80)).evidence).toContain('The queue was paused');
 });
 
+test('a wait behind a pause that is older than the events says how little of it they cover', async () => {
+  const program = `await queue.pause(); ${jobs(600)} ${worker()} ${wait(75)} await queue.resume();`;
+  expect(await diagnose(program, 86)).toMatchObject({
+    evidence: expect.stringMatching(UNSEEN),
+    fix: expect.stringMatching(/^A long wait is normal behind a large batch.+ your logs/),
+  });
+});
+
 test('an outage isn’t called a pause because the application calls resume() when it starts', async () => {
   const program = `const first = ${worker()} ${traffic(500)} ${wait(5)} await first.close(); ${wait(90)}
     await queue.resume(); ${worker()}`;
@@ -122,7 +179,11 @@ test('a punctual queue stays healthy, although it briefly reaches its limits', a
 });
 
 test.each([
-  [limit(10, 60_000) + jobs(15), 'A rate limit or an outage may have held', { longestGap: 59_900 }],
+  [
+    limit(10, 60_000) + jobs(15),
+    'A rate limit or an outage may have held',
+    { longestGap: 59_900, runBefore: undefined },
+  ],
   [concurrency(1) + jobs(1, '', 'ms: 62_000') + jobs(1), 'Adding workers won’t help', {}],
 ])('a snapshot from the earlier script gets what it can show: %#', async (setup, words, earlier) => {
   const { queueSnapshot } = JSON.parse(await simulateSnapshot(setup + worker(), 65 * SECOND));

@@ -10,7 +10,12 @@ import { isPromptWait, LONG_WAIT } from './waiting.ts';
 export interface Explanation extends Readonly<Record<'cause' | 'fix' | 'lesson', string>> {
   /** Set if a rate limit was, or may have been, the cause. These words begin the title, before “held jobs back”. */
   readonly heldBackBy?: string;
+  /** Whether the fix already sends the reader to their logs. */
+  readonly asksForLogs?: boolean;
 }
+
+const POSSIBLE_LIMIT = 'A rate limit or an outage may have';
+const LIMIT_IN_USE = 'The `limiter` key shows that a rate limit is in use, but not whether it was reached then.';
 
 export const CHECK_WORKERS =
   'Check in your logs whether the workers were stopped, paused, rate-limited or busy at that time. During a deploy, start the new workers before you stop the old ones.';
@@ -25,14 +30,14 @@ const coversHalf = ({ at, least }: LateStart, from: number, to: number): boolean
 
 /** Names the first cause that fits. docs/using/diagnosis.md gives the conditions. */
 export function explainWait(start: LateStart, queue: ObservedQueue): Explanation {
-  return (
+  const explanation =
     explainPause(start, queue) ??
     explainLongJob(start, queue) ??
-    explainWorkerLimit(start, queue) ??
+    explainUncheckedLimit(start, queue) ??
     explainGap(start, queue) ??
     explainGlobalLimit(start, queue) ??
-    withConcurrency(explainOtherStarts(start), start, queue)
-  );
+    withConcurrency(explainOtherStarts(start), start, queue);
+  return withUnseenPart(withUncheckedLimit(explanation, start, queue), start);
 }
 
 function explainPause(start: LateStart, { activity }: ObservedQueue): Explanation | undefined {
@@ -54,6 +59,7 @@ function explainGap(start: LateStart, queue: ObservedQueue): Explanation | undef
       ? `It stayed in \`delayed\` for ${duration(promotion.at - at + least)} after it was due, because a job is only promoted when a worker asks for its next one.`
       : `For ${duration(longestGap)} of that wait, no job started.`,
     fix: CHECK_WORKERS,
+    asksForLogs: true,
     lesson: wasOverdue ? LESSONS.overdue : LESSONS.backlog,
   };
 }
@@ -72,18 +78,22 @@ function explainLongJob(start: LateStart, queue: ObservedQueue): Explanation | u
 
 /** Whether the rate limit’s counter exists, and would now cause a gap about as long as the one in this wait. */
 export const fitsWindow = ({ longestGap = 0 }: LateStart, { now, limiter, activity }: ObservedQueue): boolean =>
-  !!limiter && now + (limiter.ttl ?? 0) - activity.lastStart >= longestGap / 2;
+  !!limiter && now + (limiter.ttl ?? 0) - activity.lastStart >= 0.9 * longestGap;
 
-/** For a limit that the script couldn’t check: a worker’s `limiter`, a pause after a 429, or any limit in an earlier snapshot. */
-function explainWorkerLimit(start: LateStart, queue: ObservedQueue): Explanation | undefined {
-  const { rateLimit, activity } = queue;
-  const { longestGap = 0, limitedFor } = start;
-  if (rateLimit && limitedFor !== undefined && !isManualLimit(queue)) return undefined;
-  if (isPromptWait(longestGap, activity.typicalRun) || !fitsWindow(start, queue)) return undefined;
+/** The script can’t check a worker’s `limiter` or a pause after a 429, and earlier scripts checked no limit. */
+const hasUncheckedLimit = ({ limitedFor }: LateStart, queue: ObservedQueue): boolean =>
+  !!queue.limiter && (!queue.rateLimit || limitedFor === undefined || isManualLimit(queue));
+
+/** An unchecked limit excuses a gap only if its window fits, and the gap didn’t end when a running job finished. */
+function explainUncheckedLimit(start: LateStart, queue: ObservedQueue): Explanation | undefined {
+  const { longestGap = 0, runBefore } = start;
+  if (!hasUncheckedLimit(start, queue) || runBefore || !fitsWindow(start, queue)) return undefined;
+  if (isPromptWait(longestGap, queue.activity.typicalRun)) return undefined;
   return {
-    heldBackBy: 'A rate limit or an outage may have',
-    cause: `For ${duration(longestGap)} of that wait, no job started. The \`limiter\` key shows that a rate limit is in use, but not whether it was reached then.`,
+    heldBackBy: POSSIBLE_LIMIT,
+    cause: `For ${duration(longestGap)} of that wait, no job started. ${LIMIT_IN_USE}`,
     fix: `If the queue’s traffic reaches the limit, this wait is expected, and adding workers won’t help. ${CHECK_WORKERS}`,
+    asksForLogs: true,
     lesson: LESSONS.rateLimit,
   };
 }
@@ -114,6 +124,7 @@ function explainOtherStarts(start: LateStart): Explanation {
         ? 'The snapshot doesn’t show what the workers did meanwhile.'
         : `As far back as the events go, workers kept starting other jobs meanwhile.${wasInTurn ? ' A job that comes due joins the back of the line.' : ''}`,
     fix: 'A long wait is normal behind a large batch. If there wasn’t one, check in your logs whether the workers were stopped, rate-limited or busy when the job became ready.',
+    asksForLogs: true,
     lesson: wasInTurn ? LESSONS.promotedOrder : LESSONS.backlog,
   };
 }
@@ -129,5 +140,28 @@ function withConcurrency(explanation: Explanation, start: LateStart, queue: Obse
     cause: `${explanation.cause} The queue had reached its global concurrency limit. ${describeConcurrency(queue)}`,
     fix: RAISE_CONCURRENCY,
     lesson: LESSONS.concurrency,
+  };
+}
+
+/** A limit that doesn’t excuse the wait is only evidence, so it changes neither the title nor the severity. */
+function withUncheckedLimit(explanation: Explanation, start: LateStart, queue: ObservedQueue): Explanation {
+  if (explanation.heldBackBy || !hasUncheckedLimit(start, queue)) return explanation;
+  return { ...explanation, cause: `${explanation.cause} ${LIMIT_IN_USE}` };
+}
+
+/**
+ * If the events cover less than half of a wait, what they show is only a possible cause of the rest. This goes by the
+ * upper bound, because the lower one is often just how far back the events go.
+ */
+function withUnseenPart(explanation: Explanation, { most, seenFor }: LateStart): Explanation {
+  if (seenFor === undefined || seenFor >= most / 2) return explanation;
+  const { cause, fix, heldBackBy, asksForLogs } = explanation;
+  return {
+    ...explanation,
+    ...(heldBackBy && { heldBackBy: POSSIBLE_LIMIT }),
+    cause: `The events cover only the last ${duration(seenFor)} of that wait. ${cause}`,
+    fix: asksForLogs
+      ? fix
+      : `For the rest of the wait, check in your logs whether the workers were stopped or paused. If they weren’t, it may have had the same cause. ${fix}`,
   };
 }
