@@ -2,7 +2,7 @@ import type { AnyNode } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import { transform } from 'sucrase';
 import { isTypeScript } from './language.ts';
-import { DEFAULT_EXPORT, defaultVariable, readLinks, type Links } from './modules/links.ts';
+import { anonymousVariable, readLinks, type Links } from './modules/links.ts';
 import { DECORATORS, NEST } from './modules/unsupported.ts';
 import { MISSING_ASYNC, parseProgram } from './parse.ts';
 import type { ProgramFile } from './run-spec.ts';
@@ -96,13 +96,15 @@ function instrument(code: string, isModule: boolean, offset: number): CompiledPr
     if (isAwait(node) && !ancestors.some(isFunction)) hasTopLevelAwait = true;
     if (node.type === 'ExportDefaultDeclaration') {
       const declaration = node.declaration as AnyNode;
-      const isAnonymous = defaultVariable(node) === DEFAULT_EXPORT;
+      const variable = anonymousVariable(node);
       replace({ start: node.start, end: declaration.start }, ';');
-      if (isAnonymous && declaration.type === 'FunctionDeclaration') {
-        // It stays a declaration, so that it is hoisted.
-        characters[code.indexOf('(', declaration.start)] = ` ${DEFAULT_EXPORT}(`;
-        getters.push(`({}).constructor.defineProperty(${DEFAULT_EXPORT},'name',{value:'default'});`);
-      } else if (isAnonymous) wrap(declaration, `const{default:${DEFAULT_EXPORT}}={default:`, '};');
+      if (variable && declaration.type === 'FunctionDeclaration') {
+        // It stays a declaration, so that it is hoisted. The tree has no position for its `(`, so the head is rewritten.
+        const { start, params, body } = declaration;
+        const head = `${declaration.async ? 'async ' : ''}function${declaration.generator ? '*' : ''} ${variable}`;
+        replace({ start, end: (params[0] ?? body).start }, head + (params[0] ? '(' : '()'));
+        getters.push(`({}).constructor.defineProperty(${variable},'name',{value:'default'});`);
+      } else if (variable) wrap(declaration, `const{default:${variable}}={default:`, '};');
     } else if (node.type === 'ExportNamedDeclaration' || /^(?:Import|ExportAll)Declaration$/.test(node.type)) {
       replace({ start: node.start, end: ('declaration' in node && node.declaration?.start) || node.end }, ';');
     } else if (node.type === 'Identifier' && links.importedNames.has(node.name)) {

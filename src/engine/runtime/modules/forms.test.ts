@@ -51,6 +51,24 @@ const FORMS = {
     export class E { static f = 1; } export const g = () => {}; export const change = () => { a = 1; };`,
   ),
   'a default function without a name': listing('export default async function* (a = (1)) {}\n[1].map(String)'),
+  'comments with brackets in the head of a default function': listing(
+    `export /* ( */ default /* { */ async /* ( */ function /* (job) */ * // (job)
+    ( /* ) */ ) /* { */ {}`,
+  ),
+  'comments with brackets around the parameters of a default function': {
+    'main.mjs': `import f from './a.mjs'; console.log(f.name, f.length, f({ a: 1 }));`,
+    'a.mjs': 'export default function /* (job) */ ( // (\n{ a }, /* ) */ b = (2)) { return a + b; }',
+  },
+  'comments with brackets in the heads of other exports': listing(
+    `export default /* ( */ class /* { */ extends /* ( */ Error {}
+    export /* ( */ function /* (job) */ a() {} export const b = async /* ( */ () /* { */ => 1;`,
+  ),
+  'comments with brackets among the types of a default function': listing(
+    `export default function /* (a) */ (this: void, a: string): void;
+    export default function /* (job) */ <T extends () => void> // (
+    (this: void, a?: T | string): void {}`,
+    'a.mts',
+  ),
   'a default class without a name': listing('export default class extends Error {}\n[1].map(String)'),
   'a default class with a name': listing('export default class A { static a = A.name; } export const b = A.a;'),
   'a default arrow function': listing('export default () => 1\nexport const a = 1'),
@@ -154,6 +172,7 @@ describe.concurrent('the lab prints what Node prints', () => {
 test.each([
   ['export const a = 1,\n  b = 2,\n  f = () =>\n    null.x;', 4],
   ['import {\n  join,\n} from "path";\nexport {\n  f,\n};\nexport\nconst a: number = 1;\nfunction f() { null.x; }', 9],
+  ['export default function // (job)\n(\n)\n{}\nexport function f() { null.x; }', 5],
   ['export default\n{\n};\nexport function f() { null.x; }', 4],
 ])('an error after exports that span several lines keeps its line: %j', async (source, line) => {
   const { errors } = await runTabs({ 'a.js': source, 'main.js': `import { f } from './a.js'; f();` });
@@ -186,4 +205,31 @@ test.each([
     'types.ts': 'export type T = 1;',
   };
   expect(await runTabs({ ...tabs, 'a.ts': source })).toMatchObject({ errors: [], printed: ['1'] });
+});
+
+describe('the last of several default exports wins', () => {
+  /** Each exports something that returns `n`, or has it as a property. */
+  const DEFAULTS: Record<string, (n: number) => string> = {
+    'a function': (n) => `export default function () { return ${n}; }`,
+    'an async function': (n) => `export default async function () { return ${n}; }`,
+    'a named function': (n) => `export default function f${n}() { return ${n}; }`,
+    'an arrow function': (n) => `export default (): number => ${n}`,
+    'a class': (n) => `export default abstract class { static n = ${n}; }`,
+    'an object': (n) => `export default { n: ${n} }`,
+    'a name in a list': (n) => `const a${n} = { n: ${n} }; export { a${n} as default };`,
+  };
+  const names = Object.keys(DEFAULTS);
+
+  test.each(names.flatMap((first) => names.map((last) => [first, last])))('%s and then %s', async (first, last) => {
+    const result = await runTabs({
+      'main.ts': `import a from './a'; console.log(a.n ?? (await a()));`,
+      'a.ts': `${DEFAULTS[first](1)}\n${DEFAULTS[last](2)}`,
+    });
+    expect(result).toMatchObject({ errors: [], printed: ['2'] });
+  });
+
+  test('and the earlier ones are still evaluated', async () => {
+    const result = await runSource('export default console.log(1);\nexport default console.log(2);');
+    expect(result).toMatchObject({ errors: [], printed: ['1', '2'] });
+  });
 });

@@ -3,9 +3,6 @@ import type { AnyNode, ExportDefaultDeclaration, Identifier, Literal, Program } 
 import { full } from 'acorn-walk';
 import { namesIn } from '../syntax.ts';
 
-/** The variable that holds a default export which has no name of its own. */
-export const DEFAULT_EXPORT = '$labDefault';
-
 /** A variable that follows another module's export. */
 export interface Binding {
   readonly local: string;
@@ -30,7 +27,7 @@ export interface Links {
   readonly importedNames: ReadonlySet<string>;
   /** Every specifier that is written out, including those of `require()` and `import()`. */
   readonly specifiers: readonly string[];
-  /** The variable behind each exported name. */
+  /** The variable behind each exported name. If a name is exported twice, the last one wins. */
   readonly exports: ReadonlyMap<string, string>;
   /** Whether the code mentions `exports` or `module.exports`, whose names are only known when it runs. */
   readonly hasCommonJsExports: boolean;
@@ -51,9 +48,9 @@ function listDeclared(node: AnyNode | null | undefined): string[] {
   return declarations.flatMap(({ id }) => namesIn(id)).map(({ name }) => name);
 }
 
-/** The name of the function or class that is the default export, or else `DEFAULT_EXPORT`. */
-export const defaultVariable = ({ declaration }: ExportDefaultDeclaration): string =>
-  listDeclared(declaration as AnyNode)[0] ?? DEFAULT_EXPORT;
+/** The variable for a default export that has no name of its own. A tab of pasted files can have several. */
+export const anonymousVariable = ({ declaration, start }: ExportDefaultDeclaration): string | undefined =>
+  listDeclared(declaration as AnyNode).length === 0 ? `$labDefault${start}` : undefined;
 
 export function readLinks(program: Program): Links {
   const nodes: AnyNode[] = [];
@@ -92,7 +89,8 @@ export function readLinks(program: Program): Links {
     } else if (node.type === 'ExportNamedDeclaration') {
       for (const name of listDeclared(node.declaration)) exports.set(name, name);
       for (const { exported, local } of node.specifiers) exports.set(nameOf(exported), nameOf(local));
-    } else if (node.type === 'ExportDefaultDeclaration') exports.set('default', defaultVariable(node));
+    } else if (node.type === 'ExportDefaultDeclaration')
+      exports.set('default', anonymousVariable(node) ?? listDeclared(node.declaration as AnyNode)[0]!);
     else if (node.type === 'ImportExpression') specifiers.push(readString(node.source));
     else if (node.type === 'CallExpression' && isNamed(node.callee, 'require'))
       specifiers.push(readString(node.arguments[0]));
