@@ -43,3 +43,5 @@ export function parseProgram(code: string): Program {
     throw error;
   }
 }
+
+export const isFunction = ({ type }: AnyNode): boolean => type.includes('Function');

@@ -1,6 +1,6 @@
 import type { Worker } from 'bullmq';
 import { code } from '#lib/words.ts';
-import { discardMarker } from './compile.ts';
+import { discardMarker } from './counters.ts';
 import { observeCalls } from './observe-calls.ts';
 import type { VirtualProcess } from './virtual-process.ts';
 

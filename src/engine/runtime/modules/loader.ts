@@ -1,4 +1,4 @@
-import { DYNAMIC_IMPORT, EXPORT, IMPORT_META, METER } from '../compile.ts';
+import { METER } from '../counters.ts';
 import { STANDARD_GLOBALS, type Globals } from '../node/globals.ts';
 import { path } from '../node/path.ts';
 import type { Require } from '../node/require.ts';
@@ -6,9 +6,10 @@ import { blame, toPosition } from '../position.ts';
 import type { ProgramFile } from '../run-spec.ts';
 import type { VirtualProcess } from '../virtual-process.ts';
 import { hasNamespace, lacksExport } from './graph.ts';
-import { linkTab, LOAD, type LinkedProgram } from './link.ts';
-import type { StaticImport } from './links.ts';
+import { linkTab, LOAD, type LinkedProgram } from './link-tab.ts';
 import { bindImport, ModuleExports, type Getter } from './module-exports.ts';
+import type { StaticImport } from './read-links.ts';
+import { DYNAMIC_IMPORT, EXPORT, IMPORT_META } from './remove-syntax.ts';
 import { isFileSpecifier, matchTabs } from './resolve-tab.ts';
 
 /** One tab in one process. */
