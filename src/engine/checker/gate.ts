@@ -10,6 +10,8 @@ export interface Request {
   /** The line of the reader's file that sent it, or 0. */
   readonly line: number;
   readonly connection: Connection;
+  /** The commands that were queued in a transaction when it was released. */
+  queued?: readonly (readonly string[])[] | undefined;
   /** In RESP. Undefined while the command is held or blocked. */
   reply?: string;
 }
@@ -53,9 +55,12 @@ export class Gate implements Network {
     const connection = this.#server.connect({
       ...client,
       send: (bytes) => {
-        const request = unanswered.shift();
+        // In RESP3, a subscriber can be sent a message while one of its commands is blocked.
+        const isMessage = bytes.startsWith('>') && !unanswered[0]?.name.endsWith('SUBSCRIBE');
+        const request = isMessage ? undefined : unanswered.shift();
         if (request) request.reply = bytes;
-        this.history += `${this.#server.host.now()}${bytes}`;
+        // HELLO's reply has the connection's id, which would keep equivalent orders apart.
+        this.history += `${this.#server.host.now()}${request?.name === 'HELLO' ? '' : bytes}`;
         client.send(bytes);
       },
     });
@@ -77,6 +82,7 @@ export class Gate implements Network {
   release(): void {
     const request = this.held.shift()!;
     const { connection, words } = request;
+    request.queued = connection.transaction?.commands;
     this.#unanswered.get(connection)?.push(request);
     connection.receive(encodeCommand(words));
     this.#closeIfDrained(connection);

@@ -5,6 +5,7 @@ import {
   contentOf,
   OK,
   Redis,
+  RESP3,
   Server,
   type Effect,
   type Host,
@@ -42,7 +43,7 @@ export class TrialServer extends Server {
       commands,
       databaseCount: 1,
     });
-    super(redis, host, { commands: CONNECTION_COMMANDS });
+    super(redis, host, { commands: CONNECTION_COMMANDS, protocols: [RESP3] });
     this.#scripting = scripting;
     this.#randomness = randomness;
   }

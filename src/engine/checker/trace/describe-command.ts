@@ -1,6 +1,7 @@
-import { ErrorReply, ReplyDecoder, Status, toText, type Effect, type Reply } from '#engine/redis/index.ts';
+import { ErrorReply, Status, toText, type Effect, type Reply } from '#engine/redis/index.ts';
 import { clip } from '../describe-error.ts';
 import { isScript } from '../trial-server.ts';
+import { readReply } from './read-reply.ts';
 import type { CommandEvent } from './recorder.ts';
 import { mentions } from './snapshot.ts';
 import type { TracedCommand } from './trace.ts';
@@ -16,7 +17,7 @@ export interface DescribedCommand extends TracedCommand {
 export function describeCommand(event: CommandEvent, source: string, ids: readonly string[]): DescribedCommand {
   const { request, effects, scripts, states } = event;
   const { name, words } = request;
-  const [reply] = request.reply === undefined ? [] : new ReplyDecoder().decode(request.reply);
+  const reply = readReply(request);
   const script = isScript(name) ? (scripts[0]?.script.text ?? words[1] ?? '') : undefined;
   const failedLine = reply instanceof ErrorReply ? /user_script:(\d+)/.exec(reply.message)?.[1] : undefined;
   const common = {

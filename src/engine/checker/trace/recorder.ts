@@ -34,6 +34,7 @@ export interface Unawaited {
   readonly line: number;
 }
 
+const HIDDEN = new Set(['CLIENT', 'INFO', 'MULTI']);
 const MAX_EVENTS_PER_CALL = 300;
 const MAX_FOLLOWED_EFFECTS = 1000;
 
@@ -90,8 +91,9 @@ export class Recorder {
 
   recordCommand(trial: Trial, actor: Actor, request: Request, ran: Observed): void {
     if (this.isRecording) this.expiries.observe(trial, ran.effects);
-    if (!['CLIENT', 'INFO', 'MULTI'].includes(request.name))
-      this.#add(trial, actor, { kind: 'command', request, ...ran, states: this.#states });
+    // A new process's HELLO gets no row, but shows that a failure came after the last recorded call, not during it.
+    const isHidden = request.name === 'HELLO' ? this.#latestCalls.has(actor) : HIDDEN.has(request.name);
+    if (!isHidden) this.#add(trial, actor, { kind: 'command', request, ...ran, states: this.#states });
   }
 
   recordReturn(trial: Trial, { actor }: Call): void {

@@ -1,6 +1,6 @@
 import { ErrorReply, integerReply, Status, type Reply } from './reply.ts';
 
-/** The wire protocol of Redis, version 2, as a client speaks it; `resp.ts` is the server's side. */
+/** The wire protocol of Redis as a client speaks it; `resp.ts` is the server's side. */
 
 const CR_LF = '\r\n';
 
@@ -9,7 +9,10 @@ export function encodeCommand(words: readonly string[]): string {
   return `*${words.length}${CR_LF}${words.map((word) => `$${word.length}${CR_LF}${word}${CR_LF}`).join('')}`;
 }
 
-/** Reads the replies of a RESP2 server, chunk by chunk, into the simulator's shape of a reply. */
+/**
+ * Reads a server's replies, chunk by chunk, into the simulator's shape of a reply.
+ * Of RESP3's types, a double becomes a string, a set or a push an array, and a map an array of pairs.
+ */
 export class ReplyDecoder {
   readonly #nilArray: Reply;
   #bytes = '';
@@ -51,8 +54,19 @@ export class ReplyDecoder {
         return text === '-1' ? null : this.#bulk(Number(text));
       case '*':
         return text === '-1' ? this.#nilArray : this.#array(Number(text));
+      case '_':
+        return null;
+      case ',':
+        return text;
+      case '=':
+        return this.#bulk(Number(text))?.slice('txt:'.length);
+      case '~':
+      case '>':
+        return this.#array(Number(text));
+      case '%':
+        return this.#array(Number(text), () => this.#array(2));
       default:
-        throw new Error(`not a RESP2 reply: ${JSON.stringify(line)}`);
+        throw new Error(`not a RESP reply: ${JSON.stringify(line)}`);
     }
   }
 
@@ -72,10 +86,10 @@ export class ReplyDecoder {
     return bulk;
   }
 
-  #array(length: number): Reply[] | undefined {
+  #array(length: number, read = (): Reply | undefined => this.#reply()): Reply[] | undefined {
     const replies: Reply[] = [];
     while (replies.length < length) {
-      const reply = this.#reply();
+      const reply = read();
       if (reply === undefined) return undefined;
       replies.push(reply);
     }
