@@ -16,6 +16,7 @@ const campaign = (size, opts) => Array.from({ length: size }, (_, n) => ({ name:
 const countBusiestMinute = (sent) =>
   Math.max(...sent.map((first) => sent.filter(({ at }) => at >= first.at && at < first.at + MINUTE).length));
 
+const alwaysRefuse = () => new Response(null, { status: 429, headers: { 'retry-after': '10' } });
 const withFetch = (fetch) => fetch();
 const withAxios = (config) => (fetch) =>
   axios.get('http://127.0.0.1/', { adapter: 'fetch', env: { fetch }, ...config });
@@ -185,8 +186,7 @@ describe.each(BULLMQ_VERSIONS)('on BullMQ $version', ({ bullmq }) => {
     expect(ADVICE_TEXT.get('note skip-late-job')).toContain('only when the work’s real due time changes');
     const { redis, own } = startOnFakeClock();
     const queue = own(new bullmq.Queue('mail', { connection: redis.connection }));
-    const callApi = () => new Response(null, { status: 429, headers: { 'retry-after': '10' } });
-    const send = loadFunction(LISTING, 'handler', { ...bullmq, queue, callApi });
+    const send = loadFunction(LISTING, 'handler', { ...bullmq, queue, callApi: alwaysRefuse });
     async function handler(job, token) {
       if (Date.now() > job.data.deadline) throw new bullmq.UnrecoverableError('too late');
       if (movesDeadline) await job.updateData({ deadline: Date.now() + 10 * MINUTE });

@@ -38,6 +38,8 @@ const workerSource = (library, { cancels }) => `
   });
   closeOnShutdown([worker]);`;
 
+const stepsIn = (text = '') => Array.from(text.matchAll(/chunk (\d+)\n/g), ([, step]) => Number(step));
+
 /** Starts a worker, stops it during the job, and returns the steps that it worked on. */
 async function deploy(server, library, advice) {
   const folder = mkdtempSync(join(tmpdir(), 'sandboxed-deploy-'));
@@ -51,7 +53,6 @@ async function deploy(server, library, advice) {
   const closed = once(child, 'close');
   let output = '';
   child.stdout.on('data', (text) => (output += text));
-  const stepsIn = (text = '') => Array.from(text.matchAll(/chunk (\d+)\n/g), ([, step]) => Number(step));
   try {
     await until(() => stepsIn(output).length > 2);
     child.kill('SIGTERM');

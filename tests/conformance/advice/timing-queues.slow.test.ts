@@ -78,29 +78,29 @@ describe('the health check, with a five-minute threshold', () => {
   });
 });
 
-describe('the age that the health check reports while urgent jobs keep the worker busy', () => {
-  /** Adds an export every minute for 25 minutes, and returns how many minutes the check says the oldest job has waited. */
-  async function reportedAge(priorityOf) {
-    const { connection, queue, work } = start();
-    const client = new Redis(connection);
-    onTestFinished(() => client.disconnect());
-    const add = (tier) => queue.add(tier, {}, { priority: priorityOf(tier) });
+/** Adds an export every minute for 25 minutes, and returns how many minutes the check says the oldest job has waited. */
+async function reportedAge(priorityOf) {
+  const { connection, queue, work } = start();
+  const client = new Redis(connection);
+  onTestFinished(() => client.disconnect());
+  const add = (tier) => queue.add(tier, {}, { priority: priorityOf(tier) });
+  await add('urgent');
+  const first = await add('bulk');
+  work(() => sleep(MINUTE));
+  for (let minute = 0; minute < 25; minute++) {
     await add('urgent');
-    const first = await add('bulk');
-    work(() => sleep(MINUTE));
-    for (let minute = 0; minute < 25; minute++) {
-      await add('urgent');
-      await add('bulk');
-      await tick(MINUTE);
-    }
-    await add('urgent');
-    await tick(1000);
-    expect(await first.getState()).toBe('prioritized');
-    await add('urgent');
-    const problems = await loadRecipe('health-check')(queue, client, 0)();
-    return Math.max(...problems.map((problem) => Number(/(\d+) min late/.exec(problem)[1])));
+    await add('bulk');
+    await tick(MINUTE);
   }
+  await add('urgent');
+  await tick(1000);
+  expect(await first.getState()).toBe('prioritized');
+  await add('urgent');
+  const problems = await loadRecipe('health-check')(queue, client, 0)();
+  return Math.max(...problems.map((problem) => Number(/(\d+) min late/.exec(problem)[1])));
+}
 
+describe('the age that the health check reports while urgent jobs keep the worker busy', () => {
   test('is right with plain priorities', async () => {
     expect(await reportedAge((tier) => (tier === 'urgent' ? 1 : 2))).toBe(25);
   });

@@ -57,14 +57,15 @@ test.each([
   expect(share(`log('${value}');`).suspects).toEqual([]);
 });
 
+const dispatch = (name) => `const handlers = { ${name}: () => console.log('handled') };
+    new Worker('emailQueue', async (job) => handlers[job.name](), { connection: {} });
+    await queue.add('${name}', {});`;
+
 describe('a link’s run prints the same', () => {
   const PRELUDE = `import { Queue, Worker } from 'bullmq';
     import Redis from 'ioredis';
     const redis = new Redis();
     const queue = new Queue('emailQueue', { connection: {} });`;
-  const dispatch = (name) => `const handlers = { ${name}: () => console.log('handled') };
-    new Worker('emailQueue', async (job) => handlers[job.name](), { connection: {} });
-    await queue.add('${name}', {});`;
 
   test.each([
     [
