@@ -1,4 +1,5 @@
 /** Finds a password that a person chose by its shape, because code can pass one around in too many ways to follow. */
+import { group } from 'd3-array';
 import { withoutStandIns, type Markers } from './markers.ts';
 import type { ParsedCode } from './parse.ts';
 import { isIdName } from './recognise.ts';
@@ -26,7 +27,7 @@ export class ChosenPasswords {
 
   /** @param program the text of every tab, including the settings */
   constructor(program: string, files: readonly ParsedCode[]) {
-    this.#byStem = Map.groupBy(new Set(program.match(/[A-Za-z][\w-]*/g)), stemOf);
+    this.#byStem = group(new Set(program.match(/[A-Za-z][\w-]*/g)), stemOf);
     this.#identifiers = new Set(
       files.flatMap(({ source, spans }) =>
         spans.flatMap(({ kind, from, to }) => (kind === 'code' && source.slice(from, to).match(/\w{8,}/g)) || []),
