@@ -7,8 +7,9 @@ import { isTypeScript } from './language.ts';
 import { readLinks, type Links } from './modules/read-links.ts';
 import { createSyntaxRemover, isImportMeta } from './modules/remove-syntax.ts';
 import { DECORATORS, NEST } from './modules/unsupported.ts';
-import { isFunction, MISSING_ASYNC, parseProgram } from './parse.ts';
+import { MISSING_ASYNC, parseProgram } from './parse.ts';
 import type { ProgramFile } from './run-spec.ts';
+import { isFunction } from './syntax.ts';
 
 const DECORATOR = /(?:^|[(,;{]|\bexport)\s*@[A-Za-z_$]/;
 

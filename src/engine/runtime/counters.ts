@@ -1,7 +1,7 @@
 /** Makes code report to its `Meter`: loop iterations, calls, lines, awaits and unused results. */
 import type { AnyNode } from 'acorn';
 import type { CodeEdits, Visitor } from './code-edits.ts';
-import { isFunction } from './parse.ts';
+import { isFunction } from './syntax.ts';
 
 /** The variable through which compiled code reaches its `Meter`. */
 export const METER = '$labMeter';

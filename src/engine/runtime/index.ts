@@ -16,6 +16,6 @@ export type { Hold, JobRecord, JobState, RunRecord, Span } from './record/run-re
 export { decodeWrite, fieldOf, splitKey, type Write } from './record/write.ts';
 export type { ConsoleLine, RunError, RunResult } from './run-result.ts';
 export { DEFAULT_SETTINGS, type Fault, type ProgramFile, type RunSpec } from './run-spec.ts';
-export { allowRepeatedImports, namesIn } from './syntax.ts';
+export { allowRepeatedImports, isFunction, namesIn, type FunctionNode } from './syntax.ts';
 export { validateSpec } from './validate-spec.ts';
 export { BULL_WARNING, PRO } from './modules/unsupported.ts';

@@ -43,5 +43,3 @@ export function parseProgram(code: string): Program {
     throw error;
   }
 }
-
-export const isFunction = ({ type }: AnyNode): boolean => type.includes('Function');

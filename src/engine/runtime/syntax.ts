@@ -1,5 +1,9 @@
 /** What the compiler and the editor's analyser both need to know about Acorn's parser and its trees. */
-import type { AnyNode, Identifier } from 'acorn';
+import type { AnyNode, Function as FunctionBase, Identifier } from 'acorn';
+
+export type FunctionNode = Extract<AnyNode, FunctionBase>;
+
+export const isFunction = (node: AnyNode | undefined): node is FunctionNode => !!node?.type.includes('Function');
 
 /** Acorn publishes no types for the methods that its plugins override. */
 // oxlint-disable-next-line no-explicit-any -- TypeScript requires this signature of a mixin's base

@@ -1,18 +1,8 @@
-import type {
-  AnonymousFunctionDeclaration,
-  AnyNode,
-  ArrowFunctionExpression,
-  CallExpression,
-  FunctionDeclaration,
-  FunctionExpression,
-} from 'acorn';
+import type { AnyNode, CallExpression } from 'acorn';
+import { isFunction, type FunctionNode } from '#engine/runtime/index.ts';
 import { eraseTypes } from './typescript.ts';
 
-export type FunctionNode =
-  | FunctionDeclaration
-  | AnonymousFunctionDeclaration
-  | FunctionExpression
-  | ArrowFunctionExpression;
+export { isFunction, type FunctionNode };
 
 const parents = new WeakMap<AnyNode, AnyNode>();
 
@@ -40,7 +30,6 @@ export function ancestorsOf(node: AnyNode): AnyNode[] {
   return ancestors;
 }
 
-export const isFunction = (node: AnyNode | undefined): node is FunctionNode => !!node?.type.includes('Function');
 export const isInFunction = (node: AnyNode): boolean => ancestorsOf(node).some(isFunction);
 
 /** The top-level statement that contains a node. */
