@@ -162,6 +162,6 @@ function withUnseenPart(explanation: Explanation, { most, seenFor }: LateStart):
     cause: `The events cover only the last ${duration(seenFor)} of that wait. ${cause}`,
     fix: asksForLogs
       ? fix
-      : `For the rest of the wait, check in your logs whether the workers were stopped or paused. If they weren’t, it may have had the same cause. ${fix}`,
+      : `For the rest of the wait, check in your logs whether the workers were stopped or paused. If they weren’t, the whole wait may have had the same cause. ${fix}`,
   };
 }

@@ -20,7 +20,7 @@ test.each([
   expect(suspects.map(({ value }) => value)).toEqual([password]);
 });
 
-test('a chosen password is replaced in a setting that is passed on too often to be followed', () => {
+test('a chosen password is replaced in a setting that takes too many steps to reach the connection', () => {
   const { files } = prepareFiles([
     { name: '.env', source: 'BULL_LOGIN=Heron2031' },
     { name: 'login.js', source: 'export default process.env.BULL_LOGIN;' },

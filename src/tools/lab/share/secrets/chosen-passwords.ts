@@ -1,4 +1,4 @@
-/** Finds a password that a person chose by its shape, because code can pass one around in too many ways to follow. */
+/** Recognises a chosen password by its shape, because code can pass one around in too many ways to follow. */
 import { group } from 'd3-array';
 import { withoutStandIns, type Markers } from './markers.ts';
 import type { ParsedCode } from './parse.ts';
