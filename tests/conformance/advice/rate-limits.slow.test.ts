@@ -84,7 +84,8 @@ describe.each(BULLMQ_VERSIONS)('on BullMQ $version', ({ bullmq }) => {
     const { queue, sent } = await startService();
     await queue.addBulk(campaign(20));
     await tick(15_000);
-    expect(Math.round(sent[19].at / 1000)).toBe(12);
+    expect(sent[19].at).toBeGreaterThanOrEqual(12_000);
+    expect(sent[19].at).toBeLessThan(12_500);
   });
 
   test('a 429 that concerns one recipient fails that job without pausing the queue', async () => {

@@ -498,6 +498,8 @@ describe('a word such as password anywhere in a name', () => {
     [`const PASSWORD_REDIS = '%';`, 'redis-pass-2024'],
     [`const API_KEY_SMS = '%';`, 'k7x2m9'],
     [`const options = { passwordForReplica: '%' };`, 'marmot12'],
+    [`const options = { passwordForReplica: '%' };`, 'marmot1'],
+    [`const PASSWORD_REDIS = '%';`, 'Troubador&'],
     [`fetch('https://rates.example/latest.json?app_id=%&base=USD');`, '9f86d081884c7d659a2feaa0c55ad015'],
   ])('is replaced and listed in %s', (code, secret) => {
     const { files, suspects } = prepareFiles([{ name: 'main.js', source: code.replace('%', secret) }]);

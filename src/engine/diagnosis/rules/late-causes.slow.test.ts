@@ -84,7 +84,7 @@ describe.each([
     expect(result.evidence.replace(` ${LIMIT_IN_USE}`, '')).toBe(without.evidence);
   });
 
-  test('that a worker’s limiter with a short window made late mention it, but only as evidence', async () => {
+  test('behind a worker’s limiter with a short window mention it only as evidence', async () => {
     expect(await diagnose(jobs(70, delay) + worker('limiter: { max: 5, duration: 5000 }'), 68)).toMatchObject({
       title: expect.not.stringContaining('limit'),
       evidence: expect.stringContaining(LIMIT_IN_USE),
@@ -159,7 +159,7 @@ test('a pause is named although more than 100 jobs have finished since', async (
   expect((await diagnose(program, 80)).evidence).toContain('The queue was paused');
 });
 
-test('a wait behind a pause that is older than the events says how little of it they cover', async () => {
+test('if a pause is older than the events, the finding says how little of the wait they cover', async () => {
   const program = `await queue.pause(); ${jobs(600)} ${worker()} ${wait(75)} await queue.resume();`;
   expect(await diagnose(program, 86)).toMatchObject({
     evidence: expect.stringMatching(UNSEEN),
