@@ -32,7 +32,8 @@ test('the first press and the handle need no runtime, and other settings wait fo
   await expect(announcement).toContainText('28 s');
 
   await chooseShortLock(figure);
-  await expect(figure.getByText('Running BullMQ…')).toBeVisible();
+  await expect(announcement).toContainText('Running BullMQ…');
+  await expect(figure.getByRole('paragraph').filter({ hasText: 'Running BullMQ…' })).toBeVisible();
   await handle.press('ArrowLeft');
   await expect(handle).toHaveValue('19');
   download.resolve();
