@@ -69,7 +69,6 @@ describe.each([
   });
 
   test.each([
-    ['was down for 80 seconds', jobs(15, delay) + wait(80), 85],
     [
       'was busy with one long job after another',
       jobs(3, '', 'ms: 14_000') + jobs(4, '', 'ms: 8500') + jobs(8, delay),
@@ -84,10 +83,34 @@ describe.each([
     expect(result.evidence.replace(` ${LIMIT_IN_USE}`, '')).toBe(without.evidence);
   });
 
-  test('behind a worker’s limiter with a short window mention it only as evidence', async () => {
+  test.each([2000, 60_000])(
+    'are only called expected after an 80-second outage if the limiter’s window is that long, and not %i ms',
+    async (window) => {
+      const setup = traffic(1000) + jobs(15, delay) + wait(80);
+      const without = await diagnose(setup + worker(), 85);
+      const result = await diagnose(setup + worker(`limiter: { max: 1000, duration: ${window} }`), 85);
+      expect(without).toMatchObject({ ...OUTAGE, verdict: 'warning: started-late' });
+      expect(result).toMatchObject({ verdict: without.verdict, title: without.title });
+      expect(result.evidence.replace(` ${LIMIT_IN_USE}`, '')).toBe(without.evidence);
+      expect(result.fix.replace(without.fix, '')).toMatch(
+        /^If .+, and its window is at least 1 min (19|20) s, this wait is expected, and adding workers won’t help\. $/,
+      );
+    },
+  );
+
+  test('in a large batch with a short deploy in it keep the batch as a cause', async () => {
+    const program = `${jobs(70, delay, 'ms: 1000')} const first = ${worker()} ${wait(30)} await first.close(); ${wait(20)}`;
+    expect(await diagnose(program + worker(), 95)).toMatchObject({
+      evidence: expect.stringMatching(/with gaps of up to 2[01] s/),
+      fix: expect.stringMatching(/^A long wait is normal behind a large batch, but/),
+    });
+  });
+
+  test('behind a worker’s limiter with a short window mention it as evidence and in the advice', async () => {
     expect(await diagnose(jobs(70, delay) + worker('limiter: { max: 5, duration: 5000 }'), 68)).toMatchObject({
       title: expect.not.stringContaining('limit'),
       evidence: expect.stringContaining(LIMIT_IN_USE),
+      fix: expect.stringMatching(/^If the queue’s traffic reaches the limit, this wait is expected.+ large batch/),
     });
   });
 
@@ -103,6 +126,14 @@ describe.each([
         title: expect.stringMatching(/^A rate limit or an outage may have held/),
         evidence: expect.stringMatching(new RegExp(`${UNSEEN.source}.+ 20 jobs every 1 s`)),
         fix: CHECK_LOGS,
+      });
+    });
+
+    test('are not called expected under a worker’s limiter, because an outage could be unseen', async () => {
+      const program = jobs(600, delay) + wait(85) + worker('limiter: { max: 20, duration: 1000 }') + traffic(500);
+      expect(await diagnose(program, 118)).toMatchObject({
+        evidence: expect.stringMatching(new RegExp(`${UNSEEN.source}.+ a rate limit is in use`)),
+        fix: expect.not.stringContaining('expected'),
       });
     });
 

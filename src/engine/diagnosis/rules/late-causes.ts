@@ -16,6 +16,7 @@ export interface Explanation extends Readonly<Record<'cause' | 'fix' | 'lesson',
 
 const POSSIBLE_LIMIT = 'A rate limit or an outage may have';
 const LIMIT_IN_USE = 'The `limiter` key shows that a rate limit is in use, but not whether it was reached then.';
+const LARGE_BATCH = 'A long wait is normal behind a large batch';
 
 export const CHECK_WORKERS =
   'Check in your logs whether the workers were stopped, paused, rate-limited or busy at that time. During a deploy, start the new workers before you stop the old ones.';
@@ -23,6 +24,16 @@ export const CHECK_WORKERS =
 /** Whether no job started for a minute or half of this wait, and for longer than slow jobs explain. */
 export const hadStartsStopped = ({ least, longestGap = 0 }: LateStart, { activity }: ObservedQueue): boolean =>
   longestGap >= Math.min(LONG_WAIT, least / 2) && !isPromptWait(longestGap, activity.typicalRun);
+
+/** Whether no job started for longer than slow jobs explain, and the gap didn’t end when a running job finished. */
+const hasIdleGap = ({ longestGap = 0, runBefore }: LateStart, { activity }: ObservedQueue): boolean =>
+  !runBefore && !isPromptWait(longestGap, activity.typicalRun);
+
+/** This goes by the wait’s upper bound, because the lower one is often just how far back the events go. */
+const isMostlyUnseen = ({ most, seenFor }: LateStart): boolean => seenFor !== undefined && seenFor < most / 2;
+
+const describeExpectedWait = (condition = ''): string =>
+  `If the queue’s traffic reaches the limit${condition}, this wait is expected, and adding workers won’t help.`;
 
 /** Whether a period, in Unix ms, ended before the job started and covers half of its wait. */
 const coversHalf = ({ at, least }: LateStart, from: number, to: number): boolean =>
@@ -36,7 +47,7 @@ export function explainWait(start: LateStart, queue: ObservedQueue): Explanation
     explainUncheckedLimit(start, queue) ??
     explainGap(start, queue) ??
     explainGlobalLimit(start, queue) ??
-    withConcurrency(explainOtherStarts(start), start, queue);
+    withConcurrency(explainOtherStarts(start, queue), start, queue);
   return withUnseenPart(withUncheckedLimit(explanation, start, queue), start);
 }
 
@@ -84,15 +95,14 @@ export const fitsWindow = ({ longestGap = 0 }: LateStart, { now, limiter, activi
 const hasUncheckedLimit = ({ limitedFor }: LateStart, queue: ObservedQueue): boolean =>
   !!queue.limiter && (!queue.rateLimit || limitedFor === undefined || isManualLimit(queue));
 
-/** An unchecked limit excuses a gap only if its window fits, and the gap didn’t end when a running job finished. */
+/** An unchecked limit excuses an idle gap only if its window fits. */
 function explainUncheckedLimit(start: LateStart, queue: ObservedQueue): Explanation | undefined {
-  const { longestGap = 0, runBefore } = start;
-  if (!hasUncheckedLimit(start, queue) || runBefore || !fitsWindow(start, queue)) return undefined;
-  if (isPromptWait(longestGap, queue.activity.typicalRun)) return undefined;
+  const { longestGap = 0 } = start;
+  if (!hasUncheckedLimit(start, queue) || !hasIdleGap(start, queue) || !fitsWindow(start, queue)) return undefined;
   return {
     heldBackBy: POSSIBLE_LIMIT,
     cause: `For ${duration(longestGap)} of that wait, no job started. ${LIMIT_IN_USE}`,
-    fix: `If the queue’s traffic reaches the limit, this wait is expected, and adding workers won’t help. ${CHECK_WORKERS}`,
+    fix: `${describeExpectedWait()} ${CHECK_WORKERS}`,
     asksForLogs: true,
     lesson: LESSONS.rateLimit,
   };
@@ -109,7 +119,7 @@ function explainGlobalLimit(start: LateStart, { rateLimit }: ObservedQueue): Exp
   };
 }
 
-function explainOtherStarts(start: LateStart): Explanation {
+function explainOtherStarts(start: LateStart, queue: ObservedQueue): Explanation {
   const { promotion, priority, longestGap, otherStarts = 0, overtakers } = start;
   if (overtakers && overtakers >= otherStarts / 2)
     return {
@@ -118,14 +128,20 @@ function explainOtherStarts(start: LateStart): Explanation {
       lesson: LESSONS.starvation,
     };
   const wasInTurn = !!promotion && overtakers !== undefined;
-  return {
-    cause:
-      longestGap === undefined || (promotion && !wasInTurn)
-        ? 'The snapshot doesn’t show what the workers did meanwhile.'
-        : `As far back as the events go, workers kept starting other jobs meanwhile.${wasInTurn ? ' A job that comes due joins the back of the line.' : ''}`,
-    fix: 'A long wait is normal behind a large batch. If there wasn’t one, check in your logs whether the workers were stopped, rate-limited or busy when the job became ready.',
+  const batch = {
+    cause: 'The snapshot doesn’t show what the workers did meanwhile.',
+    fix: `${LARGE_BATCH}. If there wasn’t one, check in your logs whether the workers were stopped, rate-limited or busy when the job became ready.`,
     asksForLogs: true,
     lesson: wasInTurn ? LESSONS.promotedOrder : LESSONS.backlog,
+  };
+  if (longestGap === undefined || (promotion && !wasInTurn)) return batch;
+  const order = wasInTurn ? ' A job that comes due joins the back of the line.' : '';
+  if (!hasIdleGap(start, queue))
+    return { ...batch, cause: `As far back as the events go, workers kept starting other jobs meanwhile.${order}` };
+  return {
+    ...batch,
+    cause: `Workers started other jobs meanwhile, with gaps of up to ${duration(longestGap)}.${order}`,
+    fix: `${LARGE_BATCH}, but a batch doesn’t explain the gaps. Check in your logs whether the workers were stopped, paused, rate-limited or busy during them.`,
   };
 }
 
@@ -146,20 +162,22 @@ function withConcurrency(explanation: Explanation, start: LateStart, queue: Obse
 /** A limit that doesn’t excuse the wait is only evidence, so it changes neither the title nor the severity. */
 function withUncheckedLimit(explanation: Explanation, start: LateStart, queue: ObservedQueue): Explanation {
   if (explanation.heldBackBy || !hasUncheckedLimit(start, queue)) return explanation;
-  return { ...explanation, cause: `${explanation.cause} ${LIMIT_IN_USE}` };
+  const { longestGap, runBefore } = start;
+  const withEvidence = { ...explanation, cause: `${explanation.cause} ${LIMIT_IN_USE}` };
+  // A part of the wait that wasn’t seen could hide an outage.
+  if (!explanation.asksForLogs || runBefore || longestGap === undefined || isMostlyUnseen(start)) return withEvidence;
+  const window = hasIdleGap(start, queue) ? `, and its window is at least ${duration(longestGap)}` : '';
+  return { ...withEvidence, fix: `${describeExpectedWait(window)} ${explanation.fix}` };
 }
 
-/**
- * If the events cover less than half of a wait, what they show is only a possible cause of the rest. This goes by the
- * upper bound, because the lower one is often just how far back the events go.
- */
-function withUnseenPart(explanation: Explanation, { most, seenFor }: LateStart): Explanation {
-  if (seenFor === undefined || seenFor >= most / 2) return explanation;
+/** If the events cover less than half of a wait, what they show is only a possible cause of the rest. */
+function withUnseenPart(explanation: Explanation, start: LateStart): Explanation {
+  if (!isMostlyUnseen(start)) return explanation;
   const { cause, fix, heldBackBy, asksForLogs } = explanation;
   return {
     ...explanation,
     ...(heldBackBy && { heldBackBy: POSSIBLE_LIMIT }),
-    cause: `The events cover only the last ${duration(seenFor)} of that wait. ${cause}`,
+    cause: `The events cover only the last ${duration(start.seenFor!)} of that wait. ${cause}`,
     fix: asksForLogs
       ? fix
       : `For the rest of the wait, check in your logs whether the workers were stopped or paused. If they weren’t, the whole wait may have had the same cause. ${fix}`,

@@ -50,6 +50,19 @@ test.each([
   expect(redacted).not.toMatch(/wayne|stark|acme/);
 });
 
+test('a wait with idle gaps is not blamed on a batch alone', () => {
+  const [{ severity, evidence, fix }] = diagnoseText(read('ten-in-45-s')).subjects[0].diagnoses;
+  expect(severity).toBe('warning');
+  expect(evidence[1]).toMatch(/^Workers started other jobs meanwhile, with gaps of up to 44 s\./);
+  expect(fix).toContain('normal behind a large batch, but a batch doesn’t explain the gaps');
+});
+
+test('a limiter whose window may fit the gap gets conditional advice before the advice for an outage', () => {
+  expect(diagnoseText(read('twenty-a-minute-with-traffic')).subjects[0].diagnoses[0].fix).toMatch(
+    /^If the queue’s traffic reaches the limit, and its window is at least 57 s, this wait is expected, and adding workers won’t help\. Check in your logs/,
+  );
+});
+
 test('work is not said to keep up while parents pile up', () => {
   expect(diagnoseText(read('children-have-no-worker-400s')).subjects[0].vitals).toContainEqual({
     label: 'Work keeps up with arrivals',
