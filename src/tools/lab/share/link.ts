@@ -1,8 +1,10 @@
 import { deflateText, inflateText } from '#lib/deflate-text.ts';
 import { MAX_LINK, unwrapLink, wrapLink } from '#lib/link-envelope.ts';
+import { PLACEHOLDER } from '#lib/url-login.ts';
 import { validateSpec, type RunSpec } from '#engine/runtime/index.ts';
 
 const TOO_LONG = `links are limited to ${MAX_LINK.toLocaleString('en')} characters`;
+const NUMBERED_PLACEHOLDER = new RegExp(String.raw`${PLACEHOLDER}-\d+`);
 
 /**
  * Encodes the files as they are, so pass them through `prepareFiles` first. Rejects with a message for the reader if the
@@ -29,6 +31,15 @@ export async function decodeLink(fragment: string): Promise<RunSpec> {
   } catch (error) {
     return refuse((error as Error).message);
   }
+}
+
+/** Tells the recipient where the code came from, and whether it holds placeholders, which can change the run. */
+export function describeLink({ files }: RunSpec): string {
+  const origin = 'This code came from a link. It will not start until you press Run.';
+  const placeholder = files.map(({ source }) => NUMBERED_PLACEHOLDER.exec(source)?.[0]).find(Boolean);
+  return placeholder
+    ? `${origin} Some values were replaced with placeholders such as “${placeholder}”, so the run may differ from the sender’s.`
+    : origin;
 }
 
 function refuse(reason: string): never {

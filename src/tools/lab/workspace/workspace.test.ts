@@ -4,6 +4,7 @@ import { listDrafts } from '#workbench/drafts/store.ts';
 import { DEFAULT_SETTINGS } from '#engine/runtime/run-spec.ts';
 import { isUneditedExample } from '../share/examples.ts';
 import { encodeLink } from '../share/link.ts';
+import { prepareFiles } from '../share/prepare-files.ts';
 import { SCENARIOS } from '../share/scenarios.ts';
 import { Workspace } from './workspace.ts';
 
@@ -64,6 +65,20 @@ describe('the address', () => {
     expect([workspace.getState().title, location.search]).toEqual(['A blocked event loop', '?example=frozen-worker']);
     workspace.save({ ...workspace.getState().spec, seed: 2 });
     expect(location.search).toBe('');
+  });
+
+  test.each([
+    ['app.js', `add('transcode1080');`, true],
+    ['.env', 'STRIPE_KEY=sk_live_a8Fq2LmZ0pXv7TnB4', true],
+    ['app.js', `queue.on('removed', () => log('removed'));`, false],
+  ])('says whether a link’s values were replaced in %s: %s', async (name, source, isReplaced) => {
+    const { files } = prepareFiles([
+      { name: 'main.js', source: 'process.env.STRIPE_KEY;' },
+      { name, source },
+    ]);
+    const { notice } = (await visit(`#${await encodeLink({ ...DEFAULT_SETTINGS, files })}`)).getState();
+    expect(notice.text).toMatch(/^This code came from a link/);
+    expect(/Some values were replaced .*removed-1.* the run may differ/.test(notice.text)).toBe(isReplaced);
   });
 
   test('opens a link in preference to an example or a draft', async () => {

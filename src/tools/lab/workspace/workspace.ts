@@ -5,7 +5,7 @@ import { findLastDraft, listDrafts, saveDraft, type Draft } from '#workbench/dra
 import { DEFAULT_SETTINGS, validateSpec, type RunSpec } from '#engine/runtime/index.ts';
 import { withFileChange, withoutFile } from '#workbench/program/edit-spec.ts';
 import { loadExample } from '../share/examples.ts';
-import { decodeLink } from '../share/link.ts';
+import { decodeLink, describeLink } from '../share/link.ts';
 import { readFiles } from '#workbench/program/open-files.ts';
 import { readExampleName, readLink, setAddress } from './address.ts';
 import { ReplacementDetector } from './replacement.ts';
@@ -104,8 +104,12 @@ export class Workspace extends DraftSession<WorkspaceState> {
   #openLink(): void {
     const link = readLink();
     if (link === undefined) return;
-    const notice = { text: 'This code came from a link. It will not start until you press Run.' };
-    void this.#open(decodeLink(link).then((spec) => ({ title: `Shared ${spec.files[0]!.name}`, spec, notice })));
+    const decoding = decodeLink(link).then((spec) => ({
+      title: `Shared ${spec.files[0]!.name}`,
+      spec,
+      notice: { text: describeLink(spec) },
+    }));
+    void this.#open(decoding);
   }
 
   /** The latest request wins. If it fails, the current program stays open. */

@@ -29,6 +29,28 @@ test('a chosen password is replaced in a setting that takes too many steps to re
   expect(files[0].source).toBe('BULL_LOGIN=removed-1\n');
 });
 
+test.each([
+  ['a line comment', '// Summer sale mailer', ''],
+  ['a block comment', '/** Sends the Summer-sale emails. */', ''],
+  ['an unused setting', '', 'CAMPAIGN=Summer sale'],
+  ['a setting that only a comment mentions', '// log(process.env.CAMPAIGN);', 'CAMPAIGN=Summer'],
+  ['a comment in the settings', 'log(process.env.PORT);', '# Summer sale\nPORT=1 # Until Summer'],
+])('a chosen password is replaced although its word is also in %s', (_, code, settings) => {
+  const { files } = prepareFiles([
+    { name: 'app.js', source: `${code}\nconnect('shop', 'root', 'Summer2024');` },
+    { name: '.env', source: settings },
+  ]);
+  expect(files[0].source).toBe(`${code}\nconnect('shop', 'root', 'removed-1');`);
+});
+
+test('a string stays if a setting that the code reads spells it in another way', () => {
+  const { suspects } = prepareFiles([
+    { name: 'app.js', source: `add(process.env.PREFIX + 10); find('player10');` },
+    { name: '.env', source: 'PREFIX=player' },
+  ]);
+  expect(suspects).toEqual([]);
+});
+
 test('its copies are replaced too, and the result can be shared again without further changes', () => {
   const shared = shareCode(`exec('login ann Mysql@2021'); connect('Mysql@2021');`);
   expect(shared).toBe(`exec('login ann removed-1'); connect('removed-1');`);

@@ -25,7 +25,7 @@ export class ChosenPasswords {
   readonly #identifiers: ReadonlySet<string>;
   readonly #ids = new Set<string>();
 
-  /** @param program the text of every tab, including the settings */
+  /** @param program the text that can affect the run, so no comments or unused settings */
   constructor(program: string, files: readonly ParsedCode[]) {
     this.#byStem = group(new Set(program.match(/[A-Za-z][\w-]*/g)), stemOf);
     this.#identifiers = new Set(
