@@ -106,10 +106,10 @@ test('a crash that the checker finds loses the job on real Redis, and our soluti
   expect((await replay(ours)).recovered).toBe('invoice');
 });
 
-function runDownload(file = fileBefore(7)) {
+function runDownload(file = fileBefore(7), url = real.socketPath) {
   const { name, source } = withWorker(file);
   writeFileSync(`${folder}/${name}`, source);
-  return promisify(execFile)(process.execPath, [`${folder}/${name}`], { env: { REDIS_URL: real.socketPath } });
+  return promisify(execFile)(process.execPath, [`${folder}/${name}`], { env: { REDIS_URL: url } });
 }
 
 test('the download runs its jobs in order, and can be run again as TypeScript', async () => {
@@ -123,6 +123,49 @@ test('the download leaves a database with other data alone', async () => {
   await expect(runDownload()).rejects.toThrow('That database is not empty');
   expect(await real.call('KEYS', '*')).toEqual(['delayed']);
   expect(await real.call('ZCARD', 'delayed')).toBe(1);
+});
+
+/** Our finished queue, in which every function logs its call and sends its commands to `client`. */
+const queueUsing = (client: string, head: string): string =>
+  `${head}\n${fileBefore(7).source.replaceAll(/^export .*\{$/gm, `$& console.error('called'); redis = ${client};`)}`;
+const demoDatabase = (): string => `${real.socketPath}?db=15`;
+
+test.each([
+  ['at the top level', 'own', `import Redis from 'ioredis'; const own = new Redis(SERVER);`],
+  ['on its first call', '(own ??= new Client(SERVER))', `import { Redis as Client } from 'ioredis'; let own;`],
+  ['and clears it', 'own', `const own = new (require('ioredis'))(SERVER); await own.del('delayed');`],
+])('the download stops before it runs a queue that creates its own client %s', async (_, client, head) => {
+  await real.call('ZADD', 'delayed', '1', 'report');
+  const source = queueUsing(client, head).replace('SERVER', JSON.stringify(real.socketPath));
+  await expect(runDownload({ name: 'queue.js', source }, demoDatabase())).rejects.toMatchObject({
+    code: 1,
+    stdout: '',
+    stderr: expect.stringMatching(
+      /^The demo did not run, because your file creates its own Redis client(?![^]*called)/,
+    ),
+  });
+  expect(await real.call('KEYS', '*')).toEqual(['delayed']);
+  expect(await real.call('ZRANGE', 'delayed', '0', '-1')).toEqual(['report']);
+});
+
+test.each([
+  ['imports only types', 'redis as Redis', `import type { Redis } from 'ioredis';`],
+  ['uses the client’s class as a type', 'redis as Redis', `import Redis from 'ioredis';`],
+  ['duplicates its client', '(own ??= redis.duplicate())', 'let own;'],
+])('the download runs a queue that %s, and stays in its own database', async (_, client, head) => {
+  await real.call('ZADD', 'delayed', '1', 'report');
+  const { stdout, stderr } = await runDownload({ name: 'queue.ts', source: queueUsing(client, head) }, demoDatabase());
+  expect([stdout, stderr]).toEqual([
+    'running reset1\nrunning backup1\nrunning reminder1\n',
+    expect.stringContaining('called'),
+  ]);
+  expect(await real.call('KEYS', '*')).toEqual(['delayed']);
+  expect(await real.call('ZRANGE', 'delayed', '0', '-1')).toEqual(['report']);
+});
+
+test('a download that refuses to run can still be checked', async () => {
+  const source = queueUsing('own', `import Redis from 'ioredis'; const own = new Redis();`);
+  expect((await checkQueue({ file: withWorker({ name: 'queue.js', source }), lastStep: 2 })).stepsPassed).toBe(2);
 });
 
 test('the download can be checked and downloaded again', async () => {

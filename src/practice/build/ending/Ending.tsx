@@ -94,6 +94,7 @@ export function Ending({ file, ref }: EndingProps): ReactNode {
         <p>
           It uses database 15 on your own machine unless you set <code>REDIS_URL</code>. The first run refuses a
           database that already holds keys. Later runs treat that database as their own, so keep other data out of it.
+          If your file creates its own Redis client, the demo refuses to run.
         </p>
         <div className="build-actions">
           <Button main onClick={(event) => downloadQueue(file, event.currentTarget)}>
