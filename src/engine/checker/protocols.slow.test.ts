@@ -92,7 +92,10 @@ test.each([
   const call = `${name}(...${JSON.stringify(args)})`;
   const fill = `await redis.pipeline().zadd('z', 1.5, 'a', 2, 'b').hset('h', 'f', 'v').sadd('s', 'a').xadd('x', '*', 'f', 'v').exec();`;
   const body = `${fill} await redis.${call}; ${fill} await redis.multi().get('a').${call}.exec();`;
-  expect(await trace('', body)).toEqual(await trace('{ protocol: 2 }', body));
+  const commands = await trace('', body);
+  expect(commands).toContainEqual(expect.stringMatching(new RegExp(`^${command}: .`, 'i')));
+  expect(commands.at(-1)).toMatch(/EXEC: \[\(?nil\)?, .+\]$/);
+  expect(commands).toEqual(await trace('{ protocol: 2 }', body));
 });
 
 test('a message to a subscriber is not taken for the reply to its blocked command', async () => {

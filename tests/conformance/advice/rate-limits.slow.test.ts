@@ -176,8 +176,13 @@ describe.each(BULLMQ_VERSIONS)('on BullMQ $version', ({ bullmq }) => {
     const { queue } = await startService((_, at) => refusedAt.push(at) && { 'retry-after': '2' });
     await queue.addBulk(campaign(5));
     await tick(20 * MINUTE);
-    const pausedFor = refusedAt.filter((at) => at >= 15 * MINUTE).length * 2000;
-    expect(pausedFor).toBeLessThan((5 * MINUTE) / 4);
+    const [first, second, , last] = [0, 1, 2, 3].map(
+      (period) => refusedAt.filter((at) => Math.floor(at / (5 * MINUTE)) === period).length,
+    );
+    expect(second).toBeLessThan(first);
+    expect(last).toBeLessThan(second);
+    expect(last).toBeGreaterThan(0);
+    expect(last * 2000).toBeLessThan((5 * MINUTE) / 4);
   });
 
   test.each([
