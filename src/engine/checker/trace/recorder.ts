@@ -91,7 +91,8 @@ export class Recorder {
 
   recordCommand(trial: Trial, actor: Actor, request: Request, ran: Observed): void {
     if (this.isRecording) this.expiries.observe(trial, ran.effects);
-    // A new process's HELLO gets no row, but shows that a failure came after the last recorded call, not during it.
+    // HELLO is recorded only before a process's first call. The diagram doesn't draw it, but it shows that a failure
+    // came after the last recorded call, not during it.
     const isHidden = request.name === 'HELLO' ? this.#latestCalls.has(actor) : HIDDEN.has(request.name);
     if (!isHidden) this.#add(trial, actor, { kind: 'command', request, ...ran, states: this.#states });
   }
