@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { greatest } from 'd3-array';
 import { MESSAGES } from '#engine/diagnosis/messages/table.ts';
+import { LESSONS } from '#site/course-map.ts';
 import { SearchEngine } from '#site/search/engine.ts';
 import type { Topic } from '#site/search/sections.ts';
 import { expectNoAxeViolations } from './axe.ts';
@@ -19,6 +20,18 @@ test('puts an expected page in the top three for nine in ten queries', () => {
         .some(({ topic }) => expected.test(topic.sections[0]!.url)),
   );
   expect(missed.length / queries.length, missed.join('\n')).toBeLessThanOrEqual(0.1);
+});
+
+test('a lesson’s number finds it first, in either case and with or without the R', () => {
+  const engine = new SearchEngine(JSON.parse(readFileSync('dist/search.json', 'utf8')) as Topic[]);
+  expect(LESSONS.map(({ code }) => code)).toContain('R4.03.2');
+  for (const { code, url } of LESSONS) {
+    for (const query of [code, code.toLowerCase(), ` ${code.slice(1)} `]) {
+      const { results, unknown } = engine.search(query);
+      expect([results[0]?.section.url, unknown], query).toEqual([url, []]);
+    }
+  }
+  expect(engine.search('BullMQ 4').results[0].section.url).not.toBe('/r4/');
 });
 
 test('the lesson on capacity comes first for questions about sizing', () => {

@@ -97,9 +97,11 @@ export class SearchEngine {
       })
       .toSorted((a, b) => b.score - a.score);
     const subject = subjectOf(typed);
-    const lesson = ranked.find(
-      ({ topic }) => subject !== '' && topic.subjects?.some((name) => subjectOf(name) === subject),
-    );
+    const code = typed.trim().replace(/^r?/i, 'R');
+    const numbered = ranked.find(({ topic }) => topic.code === code);
+    const lesson =
+      numbered ??
+      ranked.find(({ topic }) => subject !== '' && topic.subjects?.some((name) => subjectOf(name) === subject));
     const others = ranked.filter((result) => result !== lesson && result.score > CUTOFF * ranked[0]!.score);
     return {
       results: [...(lesson ? [{ ...lesson, section: lesson.topic.sections[0]! }] : []), ...others].slice(
@@ -107,7 +109,7 @@ export class SearchEngine {
         MAX_RESULTS,
       ),
       terms: new Set(expanded.flat().map(([stem]) => stem)),
-      unknown: words.filter((_, index) => expanded[index]!.length === 0),
+      unknown: numbered ? [] : words.filter((_, index) => expanded[index]!.length === 0),
     };
   }
 

@@ -41,6 +41,7 @@ export function readTopics(dir: URL): Topic[] {
           description,
           // A tool has almost no static text, so its description stands in for that.
           keywords: file.endsWith('.astro') ? description : keywords,
+          code,
           subjects: code ? [title, ...subjects] : undefined,
           sections: page!.filter((section) => !bySection.has(section)),
         },

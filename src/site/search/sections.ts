@@ -21,6 +21,8 @@ export interface Topic {
   readonly keywords?: string | undefined;
   /** The names of what a lesson teaches. A query that is only one of them finds the lesson first. */
   readonly subjects?: readonly string[] | undefined;
+  /** A lesson's number, such as `R4.03.2`. A query that is only this, with or without the R, finds the lesson first. */
+  readonly code?: string | undefined;
   /** How often this is the cause of its symptom. */
   readonly frequency?: 'common' | 'rare' | undefined;
   readonly sections: Section[];
