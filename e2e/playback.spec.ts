@@ -2,7 +2,7 @@
 import type { Locator } from '@playwright/test';
 import { option, press } from '#course/figures/testing/contract.ts';
 import { expectNoAxeViolations } from './axe.ts';
-import { membersOf, openFigure, seekTo } from './figures.ts';
+import { membersOf, openFigure, openPausedFigure, seekTo, shareItem } from './figures.ts';
 import { expect, test, wake } from './fixtures.ts';
 
 const LESSON = '/r4-01/zrangebyscore-promotion/';
@@ -116,6 +116,31 @@ test('the clock shows its player for Play, but not for a claim', async ({ page }
   await expect(moment(figure)).toBeHidden();
   await expect(announced(figure)).toContainText('The worker');
   await expect(moment(figure)).toBeHidden();
+});
+
+test.describe('on a stopped clock', () => {
+  test.use({ hasOwnBrowser: true });
+
+  test('a link to a pause between two seconds shows the sender’s time', async ({ page }) => {
+    const figure = await openPausedFigure(page, 'wake-up', '/r4-01/sleep-until-the-head/');
+    const stage = figure.locator('[data-stage]');
+    await button(figure, 'Add audit').click();
+    await expect(async () => {
+      await page.clock.runFor(100);
+      expect(await stage.textContent()).toMatch(/5\.[3-8] s/);
+    }).toPass({ intervals: [0], timeout: 40_000 });
+    await button(figure, 'Pause').click();
+    await page.clock.resume();
+    const [time] = /5\.\d s/.exec(await stage.textContent());
+    await (await shareItem(figure, 'Copy link')).click();
+    await expect(figure.getByText('Copied', { exact: true })).toBeVisible();
+    const link = await page.evaluate(() => navigator.clipboard.readText());
+
+    await page.goto('about:blank');
+    await openFigure(page, 'wake-up', link);
+    await expect(button(figure, 'Resume')).toBeVisible();
+    await expect(stage).toContainText(time);
+  });
 });
 
 test('a link that is paused during a claim resumes, and its button keeps the focus', async ({ page }) => {

@@ -88,19 +88,23 @@ export function usePlayback<F extends Playable>(recording: Recording<F>): Playba
   const span = (frameAt(index + 1).time ?? from) - from;
   /** A link can ask for any time, but the playhead stays within the moment. */
   const pausedTime = position.time === undefined ? from : Math.min(Math.max(position.time, from), from + span);
-  function moveWithinMoment(share: number): void {
+  function moveWithinMoment(share: number, time = from + span * share): void {
     progress.set(end && (index + share) / end);
-    liveTime.set(from + span * share);
+    liveTime.set(time);
+  }
+  /** The time is set exactly, because a rounding error could put it in the previous unit. */
+  function moveToTime(time: number): void {
+    const share = span && (time - from) / span;
+    elapsed.current = share * (moments[index]?.ms ?? 0);
+    moveWithinMoment(share, time);
   }
   function findPause(): Pause {
     const time = Math.floor(liveTime.get());
     return time > from ? { moment: index, time } : { moment: index };
   }
   useLayoutEffect(() => {
-    const share = span && (pausedTime - from) / span;
-    elapsed.current = share * (moments[index]?.ms ?? 0);
-    moveWithinMoment(share);
-    // oxlint-disable-next-line react/exhaustive-deps -- pausing must not rewind the moment
+    moveToTime(pausedTime);
+    // oxlint-disable-next-line react/exhaustive-deps -- pausing or resuming must not restart the moment
   }, [frame, index, seeks]);
   const stage = useTicker<HTMLDivElement>(isPlaying, (ms) => {
     elapsed.current += ms * speed;
@@ -128,7 +132,12 @@ export function usePlayback<F extends Playable>(recording: Recording<F>): Playba
     liveTime,
     stage,
     play: () => goTo(index < end ? index : 0, true),
-    pause: () => setPosition({ frame, index, isPlaying: false, time: findPause().time }),
+    pause() {
+      const { time } = findPause();
+      // A link holds whole units of time, so the playhead goes back to what the link's recipient will see.
+      if (span !== 0) moveToTime(time ?? from);
+      setPosition({ frame, index, isPlaying: false, time });
+    },
     locate: () => ({ pause: index < end ? findPause() : undefined, isPlaying }),
     seek(at) {
       goTo(at, false);
