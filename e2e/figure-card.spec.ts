@@ -504,13 +504,15 @@ test('a failover that does damage links to its remedy', async ({ page }) => {
   await expect(page.getByRole('heading', { name: 'Survive a failover' })).toBeInViewport();
 });
 
-test('the challenge to remove the first job can be followed from the lesson’s single job', async ({ page }) => {
+test('the challenge to leave a gap can be followed from the lesson’s single job', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const figure = await openFigure(page, 'same-millisecond-band', '/r4-01/score-is-the-fire-time/');
   for (const name of ['Remove report', 'Fill it up', 'Add a job', 'Add a job', 'Next challenge'])
     await press(name)(figure);
   const challenge = figure.locator('[data-goal="hole"]');
-  await expect(challenge).toContainText('Start again, then add a job, remove the first, and add another.');
+  await expect(challenge).toContainText(
+    'Start again, then add a job, remove an earlier one to leave a gap, and add another.',
+  );
   for (const name of ['Start again', 'Add a job', 'Remove report', 'Add a job']) await press(name)(figure);
   await expect(challenge).toHaveAttribute('data-reached');
 });

@@ -124,7 +124,7 @@ export const sameMillisecondBand: Scenario<BandState, BandActions> = {
   goals: [
     {
       name: 'hole',
-      text: 'Add a job, remove the first, and add another.',
+      text: 'Add a job, remove an earlier one to leave a gap, and add another.',
       isReached: ({ state }) => state.hasSkipped,
       needsReset({ state, keys }) {
         const [first] = keys.sortedSet(MAIL.delayed);
