@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { storageOf } from '#tests/released/releases.ts';
 import { expect, test } from './fixtures.ts';
-import { answerRightly, arriveAt, endingOf, nextLink, readToTheEnd, searchFor } from './reading.ts';
+import { answerRightly, answerWrongly, arriveAt, endingOf, nextLink, readToTheEnd, searchFor } from './reading.ts';
 
 const link = (page: Page, name: string | RegExp): Locator =>
   page.getByRole('main').getByRole('link', { name, exact: true });
@@ -28,7 +28,7 @@ test('offers the core path to someone who has seen the tour and glanced at lesso
   await link(page, 'make them safe to repeat').click();
   await arriveAt(page, '/production/at-least-once/');
   await searchFor(page, 'ZPOPMIN');
-  await answerRightly(page.locator('[data-predict="next-active"]'));
+  await answerWrongly(page.locator('[data-predict="next-active"]'));
   await page.goto('/');
   await expect(page.locator('reader-place').getByRole('status')).toContainText('0 of');
   await expect(link(page, /^Continue/)).toHaveCount(0);
@@ -36,6 +36,16 @@ test('offers the core path to someone who has seen the tour and glanced at lesso
   await page.locator('left-off').getByRole('link', { name: 'Start the core path' }).click();
   await arriveOnRoute(page, '/basics/');
   await expectNext(page, /^Core path: 0 of 7 lessons read Next: Sorted sets and job queues/);
+});
+
+test('a right answer starts the course in that lesson, and a later one leaves the place alone', async ({ page }) => {
+  await page.goto('/r4-03/zpopmin/');
+  await answerRightly(page.locator('[data-predict="next-active"]'));
+  await page.goto('/finish/');
+  await expect(page.getByText(/^The full course has \d+ lessons/)).toBeVisible();
+  await page.goto('/r4/');
+  await answerRightly(page.locator('[data-predict]').first());
+  await expectNext(page, /^Full course: 0 of \d+ lessons read Next: ZPOPMIN/);
 });
 
 test('keeps the place through Back, a reload, a typed URL, rereading and a lesson off the route', async ({ page }) => {

@@ -8,10 +8,11 @@ import { movePlace, type Routes } from '#progress/stops.ts';
 
 const OPENING = 'main :is(.hero, .title)';
 
+/** A right answer also makes the lesson the reader's place, if they have none. */
 export function trackAnswers(path: string): void {
   document.addEventListener('predict', (event) => {
     const { question, right } = (event as CustomEvent<PredictDetail>).detail;
-    if (right) updateProgress((progress) => markAnswered(progress, path, question));
+    if (right) updateProgress((progress) => markAnswered(markPlace(progress, progress.last ?? path), path, question));
     // Only the review removes a miss, because a lesson reveals the answer before the second attempt.
     else addMisses([question]);
   });

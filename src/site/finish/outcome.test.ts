@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { EMPTY_PROGRESS, markReached, markRead, type Progress } from '#progress/progress.ts';
+import { EMPTY_PROGRESS, markAnswered, markReached, markRead, type Progress } from '#progress/progress.ts';
 import type { Stop } from '#progress/stops.ts';
 import { STOPS } from '../stops.ts';
 import { describeOutcome } from './outcome.ts';
@@ -14,6 +14,7 @@ const LESSONS = STOPS.full.filter(({ kind }) => kind === 'lesson');
 
 test.each([
   [EMPTY_PROGRESS, 'full', 'You have not started the course yet.'],
+  [markAnswered(EMPTY_PROGRESS, '/r4-03/zpopmin/', 'next-active'), 'full', /^The full course has \d+ lessons/],
   [having(STOPS.core.slice(0, 3)), 'core', 'The core path has 5 lessons, 5 build steps and 1 incident left.'],
   [
     having(STOPS.core),
