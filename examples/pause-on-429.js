@@ -24,13 +24,17 @@ async function callApi() {
 await queue.setGlobalRateLimit(3, 2000); // About 90 jobs a minute.
 
 async function handler(job, token) {
+  // callApi returns a response from fetch or axios. Other clients differ.
   const { status, headers } = await callApi(job.data);
   if (status < 300) return;
   // Each API has its own way to say this.
   const isOneRecipient = headers.get('limit-scope') === 'recipient';
   if (status !== 429 || isOneRecipient) throw new Error(`Status ${status}`);
 
-  const pause = Math.ceil(Number(headers.get('retry-after')) || 30) * 1000;
+  const after = headers.get('retry-after'); // Seconds, or a date.
+  const isDate = /GMT$/.test(after);
+  const asked = isDate ? Date.parse(after) - Date.now() : Number(after) * 1000;
+  const pause = asked > 0 ? Math.ceil(asked / 1000) * 1000 : 30_000;
   await queue.rateLimit(pause);
   if (job.attemptsStarted < 5) throw Worker.RateLimitError();
   const timeForOthers = job.attemptsStarted * Math.min(pause, 600_000);

@@ -162,6 +162,23 @@ describe.each(BULLMQ_VERSIONS)('on BullMQ $version', ({ bullmq }) => {
     expect((await queue.getJob(id)).delay).toBe(pause + 50 * MINUTE);
   });
 
+  const inOneHour = () => new Date(Date.now() + HOUR).toUTCString();
+
+  test.each([
+    ['a date', HOUR, inOneHour],
+    ['a number of seconds', 90_000, () => '90'],
+    ['a date without a zone', 30_000, () => inOneHour().replace(' GMT', '')],
+    ['a date that has passed', 30_000, () => new Date(0).toUTCString()],
+    ['a date that can’t be read', 30_000, () => 'soon GMT'],
+    ['missing', 30_000, () => undefined],
+  ])('if Retry-After is %s, the queue pauses for %i ms', async (_, pause, header) => {
+    const { queue } = await startService(() => (header() ? { 'retry-after': header() } : {}));
+    await queue.add('first', {});
+    await tick(1000);
+    expect(await queue.getRateLimitTtl()).toBeGreaterThanOrEqual(pause - 2000);
+    expect(await queue.getRateLimitTtl()).toBeLessThanOrEqual(pause);
+  });
+
   test('later jobs overtake a postponed job', async () => {
     const { queue, sent } = await startService((to, at) => to === 'first' && at < 9000 && { 'retry-after': '2' });
     await queue.add('offer', { to: 'first' });
