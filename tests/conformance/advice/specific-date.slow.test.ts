@@ -35,6 +35,20 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     expect((await app.runReadyJobs()).filter((job) => job.id === id)).toHaveLength(1);
   });
 
+  test.each([
+    ['keeps', CODE, 0],
+    ['without `timestamp`, misses', CODE.replace('{ timestamp, delay }', '{ delay }'), 1],
+  ])('%s the due time if the clock ticks before BullMQ reads it', async (_, code, lateness) => {
+    const queue = {
+      add(...args) {
+        vi.setSystemTime(Date.now() + 1);
+        return app.queue.add(...args);
+      },
+    };
+    await runCode(code, { queue });
+    expect(await dueTimeOf(await app.redis.get('bull:mail:id'))).toBe(DUE + lateness);
+  });
+
   test('reads a date without an offset in the server’s time zone', async () => {
     expect(await dueTimeOf(await addWith(CODE.replace('+01:00', '')))).toBe(DUE - 8 * HOUR);
   });
