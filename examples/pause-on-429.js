@@ -32,7 +32,7 @@ async function handler(job, token) {
   if (status !== 429 || isOneRecipient) throw new Error(`Status ${status}`);
 
   const after = headers.get('retry-after'); // Seconds, or a date.
-  const isDate = /GMT$/.test(after);
+  const isDate = after?.endsWith('GMT');
   const asked = isDate ? Date.parse(after) - Date.now() : Number(after) * 1000;
   const pause = asked > 0 ? Math.ceil(asked / 1000) * 1000 : 30_000;
   await queue.rateLimit(pause);

@@ -16,6 +16,7 @@ const campaign = (size, opts) => Array.from({ length: size }, (_, n) => ({ name:
 const countBusiestMinute = (sent) =>
   Math.max(...sent.map((first) => sent.filter(({ at }) => at >= first.at && at < first.at + MINUTE).length));
 
+const inOneHour = () => new Date(Date.now() + HOUR).toUTCString();
 const alwaysRefuse = () => new Response(null, { status: 429, headers: { 'retry-after': '10' } });
 const withFetch = (fetch) => fetch();
 const withAxios = (config) => (fetch) =>
@@ -161,8 +162,6 @@ describe.each(BULLMQ_VERSIONS)('on BullMQ $version', ({ bullmq }) => {
     await tick(MINUTE);
     expect((await queue.getJob(id)).delay).toBe(pause + 50 * MINUTE);
   });
-
-  const inOneHour = () => new Date(Date.now() + HOUR).toUTCString();
 
   test.each([
     ['a date', HOUR, inOneHour],
