@@ -1,14 +1,16 @@
 /** The player, tested through one figure. figures.spec.ts checks the moments of all of them. */
-import type { Locator } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { option, press } from '#course/figures/testing/contract.ts';
 import { expectNoAxeViolations } from './axe.ts';
-import { membersOf, openFigure, openPausedFigure, seekTo, shareItem } from './figures.ts';
+import { FIGURES, membersOf, openFigure, openPausedFigure, seekTo, shareItem } from './figures.ts';
 import { expect, test, wake } from './fixtures.ts';
 
 const LESSON = '/r4-01/zrangebyscore-promotion/';
+const SLEEP = '/r4-01/sleep-until-the-head/';
 const button = (figure: Locator, name: string | RegExp) => figure.getByRole('button', { name, exact: true });
 const moment = (figure: Locator) => figure.getByRole('slider', { name: 'Moment' });
 const sentence = (figure: Locator) => figure.locator('.card-status > p').first();
+const readClock = (figure: Locator) => figure.locator('.clock-readout b').textContent();
 const announced = (figure: Locator) => figure.locator('[aria-live="polite"]');
 
 test('a race plays from its start, and reveals its outcome only at the end', { tag: '@quick' }, async ({ page }) => {
@@ -121,17 +123,45 @@ test('the clock shows its player for Play, but not for a claim', async ({ page }
 test.describe('on a stopped clock', () => {
   test.use({ hasOwnBrowser: true });
 
-  test('a link to a pause between two seconds shows the sender’s time', async ({ page }) => {
-    const figure = await openPausedFigure(page, 'wake-up', '/r4-01/sleep-until-the-head/');
-    const stage = figure.locator('[data-stage]');
+  /** Plays “Add audit” until the clock is between two seconds. */
+  async function playBetweenSeconds(page: Page) {
+    const figure = await openPausedFigure(page, 'wake-up', SLEEP);
     await button(figure, 'Add audit').click();
     await expect(async () => {
-      await page.clock.runFor(100);
-      expect(await stage.textContent()).toMatch(/5\.[3-8] s/);
+      await page.clock.runFor(50);
+      expect(await readClock(figure)).toMatch(/^4\.[3-8] s/);
     }).toPass({ intervals: [0], timeout: 40_000 });
+    return figure;
+  }
+
+  test('Pause leaves the clock where it is, and quick presses of Resume and Pause move it on', async ({ page }) => {
+    const figure = await playBetweenSeconds(page);
+    await expect(async () => {
+      const time = await readClock(figure);
+      await button(figure, 'Pause').click();
+      expect.soft(await readClock(figure)).toBe(time);
+      await button(figure, 'Resume').click();
+      expect.soft(await readClock(figure)).toBe(time);
+      await page.clock.runFor(60);
+      expect(Number.parseFloat(time)).toBeGreaterThan(5);
+    }).toPass({ intervals: [0], timeout: 20_000 });
+  });
+
+  test('with reduced motion, a paused link keeps its time through Resume and Pause', async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    const figure = await openPausedFigure(page, 'wake-up', `${SLEEP}?wake-up=3.add._pause-1-4_2e3._end`);
+    for (const name of ['Resume', 'Pause', 'Resume', 'Pause']) {
+      await button(figure, name).click();
+      await page.clock.runFor(60);
+      expect(await readClock(figure)).toBe('4.3 s');
+    }
+  });
+
+  test('a link to a pause between two seconds shows the sender’s time', async ({ page }) => {
+    const figure = await playBetweenSeconds(page);
+    const time = await readClock(figure);
     await button(figure, 'Pause').click();
     await page.clock.resume();
-    const [time] = /5\.\d s/.exec(await stage.textContent());
     await (await shareItem(figure, 'Copy link')).click();
     await expect(figure.getByText('Copied', { exact: true })).toBeVisible();
     const link = await page.evaluate(() => navigator.clipboard.readText());
@@ -139,8 +169,19 @@ test.describe('on a stopped clock', () => {
     await page.goto('about:blank');
     await openFigure(page, 'wake-up', link);
     await expect(button(figure, 'Resume')).toBeVisible();
-    await expect(stage).toContainText(time);
+    expect(await readClock(figure)).toBe(time);
   });
+});
+
+test('a pause between two moments moves only the playhead, and shows no later event', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  async function readDrawing(pause: string) {
+    const { page: path } = FIGURES.find(({ id }) => id === 'cut-link');
+    const figure = await openFigure(page, 'cut-link', `${path}?cut-link=3.end-failover._pause-${pause}._end`);
+    await expect(sentence(figure)).toHaveText('The primary crashes.');
+    return figure.locator('[data-stage]').textContent();
+  }
+  expect(await readDrawing('3-6500_2e5')).toBe(await readDrawing('3'));
 });
 
 test('a link that is paused during a claim resumes, and its button keeps the focus', async ({ page }) => {

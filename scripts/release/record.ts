@@ -16,6 +16,7 @@ import {
   recordBlock,
   recordInspector,
   recordLab,
+  recordPause,
   recordPlayground,
   recordScore,
   recordSizing,
@@ -63,7 +64,7 @@ async function record(): Promise<Release> {
     });
     const recorder = new Recorder(page);
     const dist = join(clone, 'dist');
-    for (const step of [recordLessons, recordEmbeds, recordPlayground, recordInspector, writeDrafts])
+    for (const step of [recordLessons, recordEmbeds, recordPause, recordPlayground, recordInspector, writeDrafts])
       await step(recorder, dist);
     const lab = await recordLab(recorder);
     const score = await recordScore(recorder);

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, type Locator } from '@playwright/test';
 import { LEVELS } from '#practice/score/levels/levels.ts';
 import type { Entries } from '#tests/released/releases.ts';
+import { openFigure, shareItem } from '../../e2e/figures.ts';
 import { wake } from '../../e2e/fixtures.ts';
 import type { Recorder } from './recorder.ts';
 
@@ -26,6 +27,13 @@ async function append(editor: Locator, text: string): Promise<void> {
 async function clear(recorder: Recorder, undoLabel: string): Promise<void> {
   await recorder.button('Clear').click();
   await expect(recorder.button(undoLabel)).toBeEnabled();
+}
+
+/** The recorder uses reduced motion, so it can only reach a pause between two seconds through a link. */
+export async function recordPause(recorder: Recorder): Promise<void> {
+  const paused = '/r4-01/sleep-until-the-head/?wake-up=3.add._pause-1-4_2e7._end';
+  const figure = await openFigure(recorder.page, 'wake-up', paused);
+  await recorder.addLink(await recorder.copyLink(await shareItem(figure, 'Copy link')), 'figure#wake-up');
 }
 
 export async function recordPlayground(recorder: Recorder): Promise<void> {

@@ -4,7 +4,7 @@ export type Arg = number | string;
 export interface Pause {
   /** The index of the moment. */
   readonly moment: number;
-  /** The playhead's time, rounded down, if it had moved on from the moment's own. */
+  /** The playhead's time, if it had moved on from the moment's own. The next action starts from its whole part. */
   readonly time?: number | undefined;
 }
 

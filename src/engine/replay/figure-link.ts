@@ -1,6 +1,6 @@
 import { toBytes, toText } from '#engine/redis/index.ts';
 import { unwrapLink, wrapLink } from '#lib/link-envelope.ts';
-import { expected, readArg, whole } from './domain.ts';
+import { expected, readArg } from './domain.ts';
 import { escapeBytes, unescapeBytes } from './escape.ts';
 import type { Action, Arg, Pause } from './action.ts';
 import type { AnyScenario } from './scenario.ts';
@@ -11,7 +11,8 @@ const LEGACY = { versions: ['1'], trailingData: /^-*/ };
 
 /** The field that follows an interrupted action: `_pause-MOMENT` or `_pause-MOMENT-TIME`. */
 const PAUSE = '_pause';
-const PAUSE_VALUES = whole(0, Number.MAX_SAFE_INTEGER);
+/** The time's decimal point is escaped, because a dot would end the field. */
+const PAUSE_FIELD = /^_pause-(\d{1,16})(?:-(\d{1,16}(?:_2e\d{1,16})?))?$/;
 
 /** The first field of a link that replays on a figure's current opening, where older links replay on an earlier one. */
 const NEW_OPENING = '_new';
@@ -24,7 +25,7 @@ export function encodeLog(log: readonly Action[], hasNewOpening = false): string
 
 function encodeAction({ name, args, pause }: Action): string[] {
   const step = [name, ...args.map(escape)].join('-');
-  return pause ? [step, [PAUSE, pause.moment, pause.time ?? []].flat().join('-')] : [step];
+  return pause ? [step, [PAUSE, ...[pause.moment, pause.time ?? []].flat().map(escape)].join('-')] : [step];
 }
 
 /** Decodes link text, skipping and reporting actions that the scenario no longer has. Never throws. */
@@ -74,14 +75,9 @@ function decodeAction(scenario: AnyScenario, step: string): Action | { problem: 
 }
 
 function decodePause(field: string): Pause | { problem: string } {
-  const values = field
-    .split('-')
-    .slice(1)
-    .map((text) => readArg(PAUSE_VALUES, text) as number | undefined);
-  const [moment, time] = values;
-  if (moment === undefined || values.length > 2 || values.includes(undefined))
-    return { problem: 'a pause takes one or two whole numbers' };
-  return time === undefined ? { moment } : { moment, time };
+  const [, moment, time] = PAUSE_FIELD.exec(field) ?? [];
+  if (moment === undefined) return { problem: 'a pause takes a whole number, and optionally a time' };
+  return { moment: Number(moment), ...(time && { time: Number(unescapeBytes(time)) }) };
 }
 
 function escape(arg: Arg): string {

@@ -28,7 +28,7 @@ export function runUntil<State>(pause: Pause, step: Step<State>, { interrupt }: 
       if (!(error instanceof Interruption)) throw error;
       const { result } = error as Interruption<State>;
       if (!interrupt) return result;
-      const time = Math.max(pause.time ?? 0, result.time ?? 0);
+      const time = Math.max(Math.floor(pause.time ?? 0), result.time ?? 0);
       return { ...result, state: interrupt({ state: result.state, prepare: context.prepare }, time) as State };
     }
   };

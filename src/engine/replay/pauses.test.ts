@@ -52,6 +52,19 @@ describe('interrupting an action', () => {
     expect(new Replay(scenario, replay.link()).view().frame).toEqual(replay.view().frame);
   });
 
+  test('starts from the whole unit of a time with a fraction, which the link and Back keep', () => {
+    const sender = pausedIn('count', { moment: 1, time: 14.732 });
+    sender.act('hundred');
+    expect(sender.link()).toBe('3.count._pause-1-14_2e732.hundred._end');
+    const recipient = new Replay(scenario);
+    recipient.open(sender.link());
+    for (const replay of [sender, recipient]) {
+      expect(replay.view().frame.state).toBe('stopped at 14');
+      replay.back();
+      expect(replay.view().pausedAt).toEqual({ moment: 1, time: 14.732 });
+    }
+  });
+
   test('lets Back return to the pause, with the rest still to play', () => {
     const replay = pausedIn('count');
     replay.act('hundred');
@@ -109,14 +122,19 @@ test('a pause beyond the last moment leaves the action whole', () => {
   expect(valueOf(new Replay(scenario, '1.count._pause-99.hundred'))).toBe('103');
 });
 
-test.each(['1._pause-1', '1.count._pause', '1.count._pause-x', '1.count._pause-1-2-3', '1.count._pause-1._pause-2'])(
-  'reports the damaged pause in %s',
-  (link) => {
-    const replay = new Replay(scenario);
-    replay.open(link);
-    expect(replay.view().problem).toMatch(/could not be read: .*pause/);
-  },
-);
+test.each([
+  '1._pause-1',
+  '1.count._pause',
+  '1.count._pause-x',
+  '1.count._pause-1-2-3',
+  '1.count._pause-1_2e5',
+  '1.count._pause-1-2_2e',
+  '1.count._pause-1._pause-2',
+])('reports the damaged pause in %s', (link) => {
+  const replay = new Replay(scenario);
+  replay.open(link);
+  expect(replay.view().problem).toMatch(/could not be read: .*pause/);
+});
 
 const create = () => new Replay(scenario, '1.count', '1.hundred');
 

@@ -11,7 +11,7 @@ export interface Timing {
 }
 
 export interface Playhead {
-  /** The current frame's time. */
+  /** The current frame's time, or a later one if the reader paused before the next frame. */
   readonly time: number;
   /** Runs from there to the next frame's time during playback. */
   readonly liveTime: MotionValue<number> | undefined;

@@ -19,7 +19,7 @@ interface CardViewProps<State, Actions extends ActionArgs<Actions>> extends Runn
 /** The drawing and its status line, which dock together beside a phrase that drives them. */
 export function CardView<State, Actions extends ActionArgs<Actions>>(props: CardViewProps<State, Actions>): ReactNode {
   const { replay, playback, landings, parts, definition, children } = props;
-  const { frame, liveTime, stage } = playback;
+  const { frame, time, liveTime, stage } = playback;
   const hold = useHold(replay, playback);
   const isPrinting = usePrinting();
   const isLocked = frame.lock !== undefined;
@@ -39,7 +39,7 @@ export function CardView<State, Actions extends ActionArgs<Actions>>(props: Card
           <LandingsContext value={landings}>
             <HoldContext value={hold}>
               <LockContext value={isLocked}>
-                <FigureStage key={String(isPrinting)} definition={definition} liveTime={liveTime} {...parts} />
+                <FigureStage key={String(isPrinting)} {...{ definition, time, liveTime }} {...parts} />
               </LockContext>
             </HoldContext>
           </LandingsContext>

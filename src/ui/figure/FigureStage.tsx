@@ -8,15 +8,17 @@ import type { FigureDefinition, PartProps } from './types.ts';
 
 interface FigureStageProps<State, Actions extends ActionArgs<Actions>> extends PartProps<State, Actions> {
   readonly definition: FigureDefinition<State, Actions>;
+  readonly time: number;
   readonly liveTime: MotionValue<number>;
 }
 
 function DrawFrame<State, Actions extends ActionArgs<Actions>>({
   definition,
+  time,
   liveTime,
   ...parts
 }: FigureStageProps<State, Actions>): ReactNode {
-  const { time = 0, ms }: Partial<Moment<State>> = parts.frame;
+  const { ms }: Partial<Moment<State>> = parts.frame;
   const playhead = useMemo(() => ({ time, liveTime, ms }), [time, liveTime, ms]);
   return (
     <SpeedContext value={useSpeed()}>

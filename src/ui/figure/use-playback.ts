@@ -1,12 +1,14 @@
 import type { Exchange, Frame, Moment, Pause, PlayerPosition } from '#engine/replay/index.ts';
 import { useMotionValue, type MotionValue } from 'framer-motion';
-import { useLayoutEffect, useMemo, useRef, useState, type RefObject } from 'react';
+import { useLayoutEffect, useRef, useState, type RefObject } from 'react';
 import { useReducedMotion } from '../use-page.ts';
 import { useTicker } from '../use-ticker.ts';
 import { useSpeed } from './playback-speed.ts';
 
 /** A process that takes longer than this, in ms, tells screen readers that it has begun. */
 const LONG_MS = 1500;
+/** The playhead moves in thousandths of the figure's unit of time, so a short link holds exactly what is shown. */
+const STEPS_PER_UNIT = 1000;
 
 /** What playback needs to know about a frame. */
 export type Playable = Pick<Frame<unknown>, 'exchanges' | 'time'>;
@@ -24,8 +26,10 @@ export interface Recording<F extends Playable> {
 
 /** The reader's position among an action's moments. The final frame comes after the last of them. */
 export interface Playback<F extends Playable> {
-  /** When paused between two moments, this is the earlier one with the playhead's time. */
+  /** Between two moments, this is the earlier one. */
   readonly frame: F & Pick<Timing, 'skipped' | 'lock'>;
+  /** Where the playhead last stopped in this moment, or else the frame's time. */
+  readonly time: number;
   /** The commands that led to this frame, since the last frame that sent any. */
   readonly latestExchanges: readonly Exchange[];
   readonly index: number;
@@ -54,7 +58,7 @@ interface Position<F> {
   readonly frame: F;
   readonly index: number;
   readonly isPlaying: boolean;
-  /** The playhead's time, if it is paused between two moments. */
+  /** The playhead's time, if it was paused between two moments. */
   readonly time?: number | undefined;
 }
 
@@ -88,22 +92,20 @@ export function usePlayback<F extends Playable>(recording: Recording<F>): Playba
   const span = (frameAt(index + 1).time ?? from) - from;
   /** A link can ask for any time, but the playhead stays within the moment. */
   const pausedTime = position.time === undefined ? from : Math.min(Math.max(position.time, from), from + span);
-  function moveWithinMoment(share: number, time = from + span * share): void {
-    progress.set(end && (index + share) / end);
-    liveTime.set(time);
-  }
-  /** The time is set exactly, because a rounding error could put it in the previous unit. */
-  function moveToTime(time: number): void {
-    const share = span && (time - from) / span;
-    elapsed.current = share * (moments[index]?.ms ?? 0);
-    moveWithinMoment(share, time);
+  function moveWithinMoment(share: number): void {
+    progress.set((index + share) / end);
+    // With reduced motion, the clock only moves from one moment to the next.
+    if (!isStill) liveTime.set(Math.floor((from + span * share) * STEPS_PER_UNIT) / STEPS_PER_UNIT);
   }
   function findPause(): Pause {
-    const time = Math.floor(liveTime.get());
+    const time = liveTime.get();
     return time > from ? { moment: index, time } : { moment: index };
   }
   useLayoutEffect(() => {
-    moveToTime(pausedTime);
+    const share = span && (pausedTime - from) / span;
+    elapsed.current = share * (moments[index]?.ms ?? 0);
+    progress.set(end && (index + share) / end);
+    liveTime.set(pausedTime);
     // oxlint-disable-next-line react/exhaustive-deps -- pausing or resuming must not restart the moment
   }, [frame, index, seeks]);
   const stage = useTicker<HTMLDivElement>(isPlaying, (ms) => {
@@ -114,14 +116,11 @@ export function usePlayback<F extends Playable>(recording: Recording<F>): Playba
   });
 
   const current = frameAt(index);
-  const shown = useMemo(
-    () => (pausedTime > (current.time ?? 0) ? { ...current, time: pausedTime } : current),
-    [current, pausedTime],
-  );
   const { exchanges } = current;
   const earlier = moments.findLast((moment) => moment.exchanges.length < exchanges.length);
   return {
-    frame: shown,
+    frame: current,
+    time: pausedTime,
     latestExchanges: exchanges.slice(earlier?.exchanges.length),
     index,
     end,
@@ -131,13 +130,8 @@ export function usePlayback<F extends Playable>(recording: Recording<F>): Playba
     progress,
     liveTime,
     stage,
-    play: () => goTo(index < end ? index : 0, true),
-    pause() {
-      const { time } = findPause();
-      // A link holds whole units of time, so the playhead goes back to what the link's recipient will see.
-      if (span !== 0) moveToTime(time ?? from);
-      setPosition({ frame, index, isPlaying: false, time });
-    },
+    play: () => (index < end ? setPosition({ ...position, isPlaying: true }) : goTo(0, true)),
+    pause: () => setPosition({ frame, index, isPlaying: false, time: findPause().time }),
     locate: () => ({ pause: index < end ? findPause() : undefined, isPlaying }),
     seek(at) {
       goTo(at, false);

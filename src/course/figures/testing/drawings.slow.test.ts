@@ -32,7 +32,13 @@ async function renderAfter({ scenario, definition }, actions) {
     const parts = { frame, act: replay.act, isMidway: false, isBusy: false };
     const sample = moments.filter((_, index) => index % Math.ceil(moments.length / MAX_MOMENTS) === 0);
     const stages = [...sample, frame].map((each) =>
-      createElement(FigureStage, { ...parts, definition, frame: each, liveTime: motionValue(each.time ?? 0) }),
+      createElement(FigureStage, {
+        ...parts,
+        definition,
+        frame: each,
+        time: each.time ?? 0,
+        liveTime: motionValue(each.time ?? 0),
+      }),
     );
     const controls = [definition.Actions, definition.Options].flatMap((part) =>
       part ? createElement(part, parts) : [],

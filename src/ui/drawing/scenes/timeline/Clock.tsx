@@ -111,7 +111,8 @@ export function Clock({
               {...drag}
               label="now"
               text={caption ? `${caption(now)} ${format(now)}` : format(now)}
-              value={now}
+              // A slider would round a paused time up, and an arrow key would then skip a step.
+              value={Math.floor(now)}
               scale={x}
             >
               <span className="clock-line-target" style={{ height: axis - y }} />
