@@ -1,6 +1,6 @@
 /** Opening a figure's command log. */
 import { press } from '#course/figures/testing/contract.ts';
-import { openFigure } from './figures.ts';
+import { openFigure, snapshotsOf } from './figures.ts';
 import { expect, test } from './fixtures.ts';
 
 test.use({ reducedMotion: 'reduce' });
@@ -68,4 +68,13 @@ test('shows the ZREM that makes the ladder’s ZADD return 1', async ({ page }) 
   await expect(figure.locator('.command-summary')).toHaveText(
     /^ZREM …prioritized backup →\s1\s+ZADD .* backup →\s1\s*$/,
   );
+});
+
+test('on a phone of any width, a command only breaks between its words', async ({ page }) => {
+  await openLog(page);
+  const takeSnapshot = await snapshotsOf(page, 'clock');
+  for (let width = 320; width <= 432; width += 8) {
+    await page.setViewportSize({ width, height: 664 });
+    expect((await takeSnapshot()).layoutFaults, `${width} px`).toEqual([]);
+  }
 });

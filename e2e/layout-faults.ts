@@ -18,6 +18,20 @@ export function findLayoutFaults(figure: Element): string[] {
     if (part.scrollHeight > part.clientHeight + 2) report('status too long', part);
   for (const part of all('.command-summary'))
     if (part.scrollHeight > part.clientHeight + 2) report('command cut off', part);
+  for (const part of all('.command-summary, .wire-command')) {
+    const lineWidth = (part.matches('.wire-command') ? part.closest('.command-log')! : part).clientWidth;
+    for (const walker = document.createTreeWalker(part, NodeFilter.SHOW_TEXT); walker.nextNode();) {
+      for (const { 0: word, index } of walker.currentNode.textContent!.matchAll(/[^ \n]+/g)) {
+        const range = new Range();
+        range.setStart(walker.currentNode, index);
+        range.setEnd(walker.currentNode, index + word.length);
+        const pieces = [...range.getClientRects()];
+        const isSplit = pieces.some(({ top }) => top > pieces[0]!.top + 5);
+        if (isSplit && pieces.reduce((sum, { width }) => sum + width, 0) < lineWidth - 1)
+          report(`${word} broken`, part);
+      }
+    }
+  }
   for (const part of all('.card-bar, .card-answers'))
     if (part.scrollWidth > part.clientWidth + 1) report('too wide', part);
   for (const button of all('.control')) {

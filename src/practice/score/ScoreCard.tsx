@@ -1,5 +1,6 @@
 import { Button } from '#ui/controls/index.ts';
 import '#ui/figure/card.css';
+import { WholeWords } from '#ui/figure/CommandText.tsx';
 import { summariseExchanges } from '#ui/figure/summarise-exchanges.ts';
 import { useKeptFocus } from '#ui/figure/use-kept-focus.ts';
 import type { Playback } from '#ui/figure/use-playback.ts';
@@ -230,7 +231,7 @@ export function ScoreCard(props: ScoreCardProps): ReactNode {
       </div>
       <div className="card-commands">
         <div data-wire role="group" aria-label="Command and reply">
-          {command && `${command.command} → ${command.reply}`}
+          {command && <WholeWords text={`${command.command} → ${command.reply}`} />}
         </div>
       </div>
     </figure>

@@ -1,6 +1,7 @@
 import type { Exchange, TranscriptEntry } from '#engine/replay/index.ts';
 import { useRef, useState, type ReactNode } from 'react';
 import { IconButton } from '../controls/index.ts';
+import { CommandAndReply, WholeWords } from './CommandText.tsx';
 import { formatExchanges } from './format-exchanges.ts';
 import { summariseExchanges } from './summarise-exchanges.ts';
 
@@ -45,7 +46,7 @@ export function CommandLog({
         <span className="command-summary">
           {summariseExchanges(latestExchanges, keyCommands).map(({ command, reply, room }) => (
             <span key={command + reply} data-room={room}>
-              <span>{command}</span> <span>→&nbsp;{reply}</span>
+              <CommandAndReply command={command} reply={reply} />
               {'\n'}
             </span>
           ))}
@@ -57,7 +58,9 @@ export function CommandLog({
             {log.exchanges.map(({ command, reply }, index) => (
               // oxlint-disable-next-line react/no-array-index-key -- entries hold no state
               <span key={index} className="wire-exchange">
-                <b className="wire-command">{command}</b>
+                <b className="wire-command">
+                  <WholeWords text={command} />
+                </b>
                 {`\n${reply}\n`}
               </span>
             ))}

@@ -6,6 +6,7 @@ import { Button, IconButton } from '../controls/index.ts';
 import { LockContext } from '../controls/lock.ts';
 import { Prose } from '../Prose.tsx';
 import { CardView } from './CardView.tsx';
+import { CommandAndReply } from './CommandText.tsx';
 import { LiveRegion } from './LiveRegion.tsx';
 import { PlayButton } from './PlayButton.tsx';
 import { describeToggle } from './Player.tsx';
@@ -127,7 +128,7 @@ function ExplainedCommand({ meanings, latest, all }: ExplainedCommandProps): Rea
           {summary && (
             <span>
               {/* To a newcomer, the mark for a key's omitted prefix looks like clipped text. */}
-              <span>{summary.command.replaceAll(/…(?=\w)/g, '')}</span> <span>→&nbsp;{summary.reply}</span>
+              <CommandAndReply command={summary.command.replaceAll(/…(?=\w)/g, '')} reply={summary.reply} />
             </span>
           )}
         </span>
