@@ -1,7 +1,7 @@
 /** A figure's Options panel on a phone and in a short window. */
 import { readFileSync } from 'node:fs';
-import { fill, press } from '#course/figures/testing/contract.ts';
-import { FIGURES, openFigure } from './figures.ts';
+import { fill, press, typeIn } from '#course/figures/testing/contract.ts';
+import { FIGURES, membersOf, openFigure } from './figures.ts';
 import { expect, test } from './fixtures.ts';
 
 test.beforeEach(async ({ page }) => {
@@ -34,6 +34,17 @@ test('opening Options and scrolling past it moves nothing within the card', asyn
     await page.evaluate((top) => scrollBy({ top }), distance);
     expect(await readOffsets()).toEqual(closed);
   }
+});
+
+test('the spaces that a phone’s keyboard adds are not part of a job’s name', async ({ page }) => {
+  const figure = await openOptions(page, 'counter-toggle', '/r4-03/fifo-within-a-tier/');
+  await typeIn('Job name', 'mid ')(figure);
+  await press('Add job')(figure);
+  await expect(figure.locator('.card-status')).toContainText('That name is taken');
+  await typeIn('Job name', ' my job ')(figure);
+  await press('Add job')(figure);
+  const names = async () => (await membersOf(figure, 'emq:mail:prioritized')).map(({ member }) => member);
+  await expect.poll(names).toEqual(['alpha', 'mid', 'my job', 'zeta']);
 });
 
 test('a short panel fits on the screen with the drawing and the buttons', async ({ page }) => {

@@ -24,8 +24,10 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 
   function addJob(event: SyntheticEvent): void {
     event.preventDefault();
-    if (!problemWithName(state, name)) setName('');
-    act('add', name);
+    // A phone's keyboard adds a space, which would make a new member that looks like an existing one.
+    const trimmed = name.trim();
+    if (!problemWithName(state, trimmed)) setName('');
+    act('add', trimmed);
   }
 
   return (

@@ -144,3 +144,7 @@ test.each([
 ])('judges whether %s leaves no room for `abc`', (link, needsReset) => {
   expect(counterToggle.goals[0].needsReset(new Replay(counterToggle, link).view().frame)).toBe(needsReset);
 });
+
+test('an older link keeps the space after a name', () => {
+  expect(new Replay(counterToggle, '3.add-mid_20._end').view().frame.state.arrivals).toContain('mid ');
+});

@@ -130,7 +130,7 @@ function add(context: ActionContext<CounterToggleState>, name: string): Result<C
 
 const headOf = ({ keys }: Frame<CounterToggleState>): string | undefined => keys.sortedSet(MAIL.prioritized)[0]?.member;
 
-/** Ignores spaces around the name, because a phone's keyboard can add one. */
+/** Ignores spaces around the name, which older links can have. */
 const hasAbc = ({ arrivals }: CounterToggleState): boolean => arrivals.some((name) => name.trim() === 'abc');
 
 /** Jobs of one priority, with and without an arrival number in the score. */
