@@ -1,7 +1,7 @@
 import { isEnvFile, listAssignments, type ProgramFile } from '#engine/runtime/index.ts';
 import { ChosenPasswords } from './secrets/chosen-passwords.ts';
 import { cleanCode, scanCode } from './secrets/code.ts';
-import { parseCode, type ParsedCode } from './secrets/parse.ts';
+import { parseCode } from './secrets/parse.ts';
 import { findPasswordNames } from './secrets/password-names.ts';
 import { Placeholders, type Choices, type Cleaned } from './secrets/placeholders.ts';
 import { cleanSettings, findUsedSettings } from './secrets/settings.ts';
@@ -48,8 +48,12 @@ export function prepareFiles(originals: readonly ProgramFile[], kept: ReadonlySe
   const parsed = originals.map((file) => (isEnvFile(file) ? file.source : parseCode(file)));
   const code = parsed.filter((file) => typeof file !== 'string');
   const program = originals.map(({ source }) => source).join('\n');
-  const scanner = new TextScanner(findPasswordNames(code), new ChosenPasswords(findActiveText(parsed), code));
-  const isUsed = findUsedSettings(originals.flatMap((file) => (isEnvFile(file) ? [] : file.source)).join('\n'));
+  const uncommented = code.map((file) => file.code).join('\n');
+  const isUsed = findUsedSettings(uncommented);
+  const settings = parsed.flatMap((file) => (typeof file === 'string' ? listAssignments(file) : []));
+  // Only the code and the settings that it mentions can affect a run.
+  const activeText = [uncommented, ...settings.flatMap(({ name, text }) => (isUsed(name) ? text : []))].join('\n');
+  const scanner = new TextScanner(findPasswordNames(code), new ChosenPasswords(activeText, code));
   const scanned = parsed.map((file) => (typeof file === 'string' ? file : scanCode(file, scanner)));
 
   function clean(choices: Choices = new Map()): [Cleaned[], Placeholders] {
@@ -89,14 +93,6 @@ export function prepareFiles(originals: readonly ProgramFile[], kept: ReadonlySe
       dropped.length > 0 ? { file: originals[index]!.name, what: dropped.join(', and ') } : [],
     ),
   };
-}
-
-/** Returns what can affect a run: the code without its comments, and the settings that it mentions. */
-function findActiveText(files: readonly (ParsedCode | string)[]): string {
-  const code = files.flatMap((file) => (typeof file === 'string' ? [] : file.code)).join('\n');
-  const isUsed = findUsedSettings(code);
-  const settings = files.flatMap((file) => (typeof file === 'string' ? listAssignments(file) : []));
-  return [code, ...settings.flatMap(({ name, text }) => (isUsed(name) ? text : []))].join('\n');
 }
 
 const charactersOf = (value: string): string[] => Array.from(value.replace(/^(?:\s|\\[nr])+(?=\S)/, ''));

@@ -1,4 +1,5 @@
 /** The ways in which text that is not parsed can give a secret away by its name. */
+import { SIGNER } from './owners.ts';
 import { isSecret, isSecretInCode } from './recognise.ts';
 import { hasGeneratedPart, isKey } from './shapes.ts';
 
@@ -19,11 +20,16 @@ export const SETTING: NamedValue = [
 /** A field of a connection string that is itself a secret. It is certainly not code, so it can hold any character. */
 export const FIELD: NamedValue = [/(?<=(?:^|[\s;,])([\w-]+)=)[^;,\n]+?(?=[;,\n]|\s(?:-|[\w-]{1,50}=)|$)/g, isSecret];
 
+/** An argument with up to two levels of brackets, such as `{ sub, iat: now() }`. */
+const ARGUMENT = '(?:[^(){},]|[({](?:[^(){}]|[({][^(){}]{0,200}[)}]){0,300}[)}]){1,100}';
+const SIGNING_KEY = new RegExp(String.raw`(?<=${SIGNER}\(${ARGUMENT},[\s/*]*(["'\x60]))(?:(?!\1)[^\n])+(?=\1)`, 'gi');
+
 export const NAMED_VALUES: readonly NamedValue[] = [
   // Code that was commented out, or JSON in a string.
   [/(?<=([\w-]+)\\?["']?\s*(?:[:=]|\|\||\?\?|[!=]==?)[\s/*]*\\?(["']))(?:(?!\\?\2)[^\n])+(?=\\?\2)/g, isSecretInCode],
   [/(?<=([\w-]+)\s*[:=]\s*[\w.]+\s*(?:\|\||\?\?)\s*(["']))(?:(?!\2)[^\n])+(?=\2)/g, isSecretInCode],
   [/(?<=\.auth\((?:[^\n(),]{1,99},)?\s*(["']))(?:(?!\1)[^\n])+(?=\1\s*\))/g, () => true],
+  [SIGNING_KEY, () => true],
   SETTING,
   // A URL's query.
   [

@@ -17,6 +17,12 @@ const AFTER_SETTING = /(?<=(?:["'`][A-Z][A-Z\d_]*["'`]|\benv\.\w+),\s*)/y;
 /** A call whose result is its argument in another form, or which takes a default. */
 const WRAPPER = /(?<=\b(?:Buffer\.from|String|btoa|encode\w*|default)\(\s*|env\w*\(\s*["'`]\w+["'`],\s*)/iy;
 const LOGIN_CALL = /(?<=(?:\.auth\(|\.call\(\s*["'`]auth["'`],)(?:[^(){}]{1,200},)?\s*)/iy;
+/** A function whose second argument is a signing key. */
+export const SIGNER = String.raw`\b(?:createHmac|(?:jwt|jsonwebtoken)\??\.(?:sign|verify))(?:<[^()]{1,100}>)?\s*`;
+const AFTER_SIGNER = new RegExp(`(?<=${SIGNER})`, 'iy');
+/** `sign` and `verify` are common names, so on their own they only count if they are imported from jsonwebtoken. */
+const AFTER_BARE_SIGNER = /(?<=(?<![\w$.])(?:sign|verify)\s*)/y;
+const IMPORTS_SIGNER = /\b(?:sign|verify)\b[\w\s,]{0,200}\}\s*(?:from|=\s*require\()\s*["']jsonwebtoken["']/;
 /** The parts of a URL around an expression that supplies its password. */
 const BEFORE_PASSWORD = /(?<=:\/\/[^\n/@]{0,200}:(?:["'`]\s*\+\s*)?)/y;
 const AFTER_PASSWORD = /(?:\s*\+\s*["'`])?@/y;
@@ -73,9 +79,18 @@ export function createOwnerFinder(code: string): (node: SyntaxNode) => readonly 
   return (node) => (isTested(node) ? [] : find(node, 0));
 }
 
-function findDirectOwners({ parent, from, to }: SyntaxNode, code: string): string[] {
+function isSigningKey({ parent, from }: SyntaxNode, code: string): boolean {
+  if (parent?.name !== 'ArgList') return false;
+  const isSigner =
+    matchAt(AFTER_SIGNER, code, parent.from) ??
+    (matchAt(AFTER_BARE_SIGNER, code, parent.from) && IMPORTS_SIGNER.exec(code));
+  return isSigner !== null && parent.getChildren('Expression')[1]?.from === from;
+}
+
+function findDirectOwners(node: SyntaxNode, code: string): string[] {
+  const { parent, from, to } = node;
   const isInUrl = matchAt(AFTER_PASSWORD, code, to) && matchAt(BEFORE_PASSWORD, code, from);
-  const names = isInUrl || matchAt(LOGIN_CALL, code, from) ? ['password'] : [];
+  const names = isInUrl || matchAt(LOGIN_CALL, code, from) || isSigningKey(node, code) ? ['password'] : [];
   if (parent?.name === 'ExportDeclaration') return [WHOLE_MODULE];
   // The colon of `a ? b : c` does not make `b` a name.
   if (parent?.name === 'ConditionalExpression') return names;

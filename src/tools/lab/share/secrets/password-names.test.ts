@@ -113,3 +113,54 @@ test.each([
 ])('a comment’s line is judged before any of it is replaced: %j', (source, secret) => {
   expect(sharedText({ 'main.js': source })).not.toContain(secret);
 });
+
+test.each([
+  '// password: process.env.BULL_LOGIN',
+  '/* new Redis({ password: process.env.BULL_LOGIN }) */',
+  '/** Set BULL_LOGIN in production. */',
+])('a setting that only the comment %s mentions is left out and listed', (comment) => {
+  const main = `${comment}\nnew Redis(process.env.PORT);`;
+  const { files, omissions } = share({ '.env': 'BULL_LOGIN=blue-otter-river\nPORT=6380\n', 'main.js': main });
+  expect(files[0].source).toBe('PORT=6380\n');
+  expect(omissions).toContainEqual({ file: '.env', what: 'the unused setting `BULL_LOGIN`' });
+});
+
+describe('a signing key is replaced and listed', () => {
+  const CALLS = [
+    `createHmac('sha256', %).update(body).digest('hex')`,
+    `crypto.createHmac(algorithmFor(job, 'hook'), %)`,
+    `jwt.sign({ sub, iat: now() }, %, { expiresIn: '1h' })`,
+    `jwt.sign(\n  claims,\n  %,\n)`,
+    `await this.jwt.verify<Claims>(token, %)`,
+  ];
+
+  test.each(CALLS)('in %j, whether it is a string, a constant or a setting', (call) => {
+    expectReplaced({ 'main.ts': call.replace('%', `'${PASSWORD}'`) });
+    expectReplaced({ 'main.ts': `const HOOK = '${PASSWORD}';\n${call.replace('%', 'Buffer.from(HOOK)')}` });
+    expectReplaced({ '.env': `HOOK=${PASSWORD}`, 'main.ts': call.replace('%', 'process.env.HOOK!') });
+  });
+
+  test.each(CALLS)('in %j when that is commented out', (call) => {
+    const comment = call.replace('%', `'our signing phrase'`).replaceAll(/^/gm, '// ');
+    expect(sharedText({ 'main.ts': comment })).not.toContain('our signing phrase');
+  });
+
+  test.each([`import { sign, verify } from 'jsonwebtoken';`, `const { sign } = require('jsonwebtoken');`])(
+    'in a call to sign() after %s',
+    (head) => expectReplaced({ 'main.js': `${head} sign(claims, '${PASSWORD}');` }),
+  );
+
+  test('in a helper that calls its parameter `key`', () => {
+    expectReplaced({ 'main.js': `const sign = (body, key = '${PASSWORD}') => createHmac('sha256', key);` });
+  });
+
+  test('but the other arguments stay, as do those of similar calls', () => {
+    const main = `const ALGORITHM = 'sha256';
+      createHmac(ALGORITHM, process.env.HOOK).update('body', 'latin1');
+      jwt.sign({ role: 'admin', plan: 'free' }, process.env.HOOK, { expiresIn: '1h', issuer: 'mailer' });
+      // createHmac('sha256', hook).update(String(id), 'latin1')
+      contract.sign(party, 'witnessed');
+      verify(address, 'postcode');`;
+    expect(share({ 'main.js': main }).files[0].source).toBe(main);
+  });
+});
