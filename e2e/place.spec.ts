@@ -48,6 +48,27 @@ test('a right answer starts the course in that lesson, and a later one leaves th
   await expectNext(page, /^Full course: 0 of \d+ lessons read Next: ZPOPMIN/);
 });
 
+test('a right answer in the review leaves a new reader on the way to the core path', async ({ page }) => {
+  await page.goto('/review/?module=r4-03');
+  await page.getByRole('button', { name: 'Start the review' }).click();
+  await answerRightly(page.locator('[data-predict]'));
+  await expect(nextLink(page)).toHaveAttribute('href', '/basics/?route=core');
+  await page.goto('/finish/');
+  await expect(page.getByText('You have not finished a lesson yet.')).toBeVisible();
+  await page.goto('/');
+  await expect(link(page, 'Start the course')).toHaveAttribute('href', '/basics/?route=core');
+});
+
+test('on the core path, only a right answer in one of its lessons sets a missing place', async ({ page }) => {
+  await startAt(page, '/r4-04/jitter-and-the-herd/');
+  await answerRightly(page.locator('[data-predict]').first());
+  await page.goto('/');
+  await expect(link(page, 'Start the course')).toHaveAttribute('href', '/basics/?route=core');
+  await page.goto('/r4/');
+  await answerRightly(page.locator('[data-predict]').first());
+  await expectNext(page, /^Core path: 0 of 7 lessons read Next: The sorted set/);
+});
+
 test('keeps the place through Back, a reload, a typed URL, rereading and a lesson off the route', async ({ page }) => {
   await startAt(page, '/r4/');
   await readToTheEnd(page);

@@ -2,7 +2,7 @@
 import { expect, test } from './fixtures.ts';
 
 const NO_PROGRESS =
-  /No progress|not started|No queue is saved|Still to learn|to do$|Unsolved|Nothing to review|(?<!Step )\b0 of \d/m;
+  /No progress|not started|not finished a lesson|No queue is saved|Still to learn|to do$|Unsolved|Nothing to review|(?<!Step )\b0 of \d/m;
 const SUMMARIES = ['/', '/finish/', '/on-call/'];
 
 test.describe('without JavaScript', () => {

@@ -37,15 +37,9 @@ export const isDone = (progress: Progress, stop: Stop): boolean => markOf(progre
 export const stopsLeft = (progress: Progress, stops: readonly Stop[]): Stop[] =>
   stops.filter((stop) => stop.kind !== 'page' && !isDone(progress, stop));
 
-/**
- * Whether the reader's place is one of the stops, or they have done one. If they have no place, a right answer counts
- * too. Playing a figure does not.
- */
-export function hasBegun(progress: Progress, stops: readonly Stop[]): boolean {
-  const isPlace = ({ url }: Stop): boolean =>
-    progress.last === null ? pageProgress(progress, url).right.length > 0 : url === progress.last;
-  return stops.some((stop) => isPlace(stop) || isDone(progress, stop));
-}
+/** Whether the reader's place is one of the stops, or they have done one. Playing a figure does not count. */
+export const hasBegun = (progress: Progress, stops: readonly Stop[]): boolean =>
+  stops.some((stop) => stop.url === progress.last || isDone(progress, stop));
 
 /** Moves the reader's place, but only to one of these stops that is still to do, so detours and rereading leave it alone. */
 export const movePlace = (progress: Progress, stops: readonly Stop[], url: string): Progress =>

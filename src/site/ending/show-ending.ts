@@ -33,7 +33,7 @@ export function startEnding(ending: HTMLElement): void {
   }
 
   followRouteLink(routes, path);
-  trackAnswers(path);
+  trackAnswers(path, routes);
   watchReader(show);
   if (tasks.length > 0) return trackWorkshop(path, routes);
   trackArrival(path, routes, ending, (isBelow) => {

@@ -1,18 +1,20 @@
 /** Records what the reader does in a lesson: answering its questions and reaching its end. */
 import type { PredictDetail } from '#course/lesson/quiz/Prediction.tsx';
 import { addMisses } from '#progress/misses.ts';
-import { isRead, markAnswered, markPlace, markRead } from '#progress/progress.ts';
+import { isRead, markAnswered, markPlace, markRead, type Progress } from '#progress/progress.ts';
 import { getProgress, updateProgress, watchProgress } from '#progress/progress-store.ts';
 import { getRoute } from '#progress/route.ts';
 import { movePlace, type Routes } from '#progress/stops.ts';
 
 const OPENING = 'main :is(.hero, .title)';
 
-/** A right answer also makes the lesson the reader's place, if they have none. */
-export function trackAnswers(path: string): void {
+/** If the reader has no place yet, a right answer in an unfinished lesson of their route also sets it. */
+export function trackAnswers(path: string, routes: Routes): void {
+  const begin = (progress: Progress): Progress =>
+    progress.last === null ? movePlace(progress, routes[getRoute()], path) : progress;
   document.addEventListener('predict', (event) => {
     const { question, right } = (event as CustomEvent<PredictDetail>).detail;
-    if (right) updateProgress((progress) => markAnswered(markPlace(progress, progress.last ?? path), path, question));
+    if (right) updateProgress((progress) => markAnswered(begin(progress), path, question));
     // Only the review removes a miss, because a lesson reveals the answer before the second attempt.
     else addMisses([question]);
   });

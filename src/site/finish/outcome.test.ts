@@ -13,8 +13,8 @@ const having = (stops: readonly Stop[]): Progress =>
 const LESSONS = STOPS.full.filter(({ kind }) => kind === 'lesson');
 
 test.each([
-  [EMPTY_PROGRESS, 'full', 'You have not started the course yet.'],
-  [markAnswered(EMPTY_PROGRESS, '/r4-03/zpopmin/', 'next-active'), 'full', /^The full course has \d+ lessons/],
+  [EMPTY_PROGRESS, 'full', 'You have not finished a lesson yet.'],
+  [markAnswered(EMPTY_PROGRESS, '/r4-03/zpopmin/', 'next-active'), 'full', 'You have not finished a lesson yet.'],
   [having(STOPS.core.slice(0, 3)), 'core', 'The core path has 5 lessons, 5 build steps and 1 incident left.'],
   [
     having(STOPS.core),

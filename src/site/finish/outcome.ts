@@ -18,7 +18,7 @@ export function describeOutcome({ progress, route: chosen }: Reader, routes: Rou
     const news = added > 0 ? ` It has ${count(added, 'new stop')} to try.` : '';
     return { route: 'full', text: `You have finished the full course.${news}` };
   }
-  if (!hasBegun(progress, routes.full)) return { route: 'core', text: 'You have not started the course yet.' };
+  if (!hasBegun(progress, routes.full)) return { route: 'core', text: 'You have not finished a lesson yet.' };
 
   const hasReadAll = stopsLeft(progress, routes.full).every(({ kind }) => kind !== 'lesson');
   const isCoreFinished = hasFinished(progress, routes.core);
