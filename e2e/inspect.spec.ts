@@ -90,6 +90,15 @@ test('a link fills in the queue but not the server', async ({ page }) => {
   await expect(command(page)).not.toContainText('other.example');
 });
 
+test('the caveat under the headline sets a key’s name as code', async ({ page }) => {
+  await input(page).fill(
+    readFileSync('src/engine/diagnosis/testing/snapshots/rate-limit-without-a-worker.txt', 'utf8'),
+  );
+  const caveat = page.getByText('can’t confirm that a worker is running');
+  await expect(caveat.getByRole('code')).toHaveText(['stalled-check', 'skipStalledCheck']);
+  await expect(caveat).not.toContainText('`');
+});
+
 test('a queue is only called healthy if every vital sign is fine', async ({ page }) => {
   const signs = page.getByRole('list', { name: 'Vital signs' }).getByRole('listitem');
   await press(page, 'Healthy queue');

@@ -44,7 +44,11 @@ export function Result({ input, result, failure, view, setView, onTakeSnapshot }
             {result.hasClock ? 'the time in the paste' : 'when it was pasted'}
           </p>
         )}
-        {lead?.caveat && <p className="inspector-caveat">{lead.caveat}</p>}
+        {lead?.caveat && (
+          <p className="inspector-caveat">
+            <Prose text={lead.caveat} />
+          </p>
+        )}
         {result && input.source === 'link' && (
           <p className="inspector-caveat">
             This data came from a shared link, so ids and names such as <code>queue-1</code> may be aliases, and unusual

@@ -190,6 +190,25 @@ test('a pause is named although more than 100 jobs have finished since', async (
   expect((await diagnose(program, 80)).evidence).toContain('The queue was paused');
 });
 
+test('a wait that a pause explains is not called expected under a worker’s limiter', async () => {
+  const program = `${worker('limiter: { max: 1000, duration: 2000 }')} ${traffic(1000)} ${wait(5)}
+    await queue.pause(); ${wait(70)} await queue.resume();`;
+  expect(await diagnose(program, 80)).toMatchObject({
+    evidence: expect.stringMatching(/The queue was paused.+ a rate limit is in use/),
+    fix: expect.stringMatching(/^No job starts during a pause/),
+  });
+});
+
+test('a wait is not called expected under a worker’s limiter if an earlier script measured no gap', async () => {
+  const program = traffic(1000) + jobs(15) + wait(80) + worker('limiter: { max: 1000, duration: 2000 }');
+  const { queueSnapshot } = JSON.parse(await simulateSnapshot(program, 85 * SECOND));
+  Object.assign(queueSnapshot.waits.plain, { longestGap: undefined, seenFor: undefined });
+  expect(read(JSON.stringify({ queueSnapshot }))).toMatchObject({
+    evidence: expect.stringContaining(`doesn’t show what the workers did meanwhile. ${LIMIT_IN_USE}`),
+    fix: expect.stringMatching(/^A long wait is normal behind a large batch/),
+  });
+});
+
 test('if a pause is older than the events, the finding says how little of the wait they cover', async () => {
   const program = `await queue.pause(); ${jobs(600)} ${worker()} ${wait(75)} await queue.resume();`;
   expect(await diagnose(program, 86)).toMatchObject({
