@@ -59,6 +59,14 @@ export const PROGRAMS: Readonly<Record<string, string>> = {
     console.log(Buffer.byteLength('ab'), Buffer.byteLength('é😀'), Buffer.byteLength('ab', 'hex'), Buffer.byteLength(Buffer.alloc(3)));
     const whole = Buffer.alloc(4), part = whole.subarray(1, -1);
     console.log(part.write('ab', 0, 2), whole, part instanceof Buffer, Buffer.concat([part, part]).toString('hex'));`,
+  base64url: `
+    for (const encoding of ['base64url', 'BASE64URL']) {
+      const text = 'aGk_Pj7DqQ', bytes = Buffer.from(text, encoding), target = Buffer.alloc(12);
+      console.log(Buffer.isEncoding(encoding), Buffer.byteLength('aGVsbG8', encoding), bytes, bytes.toString(encoding));
+      console.log(target.write(text, encoding), target.write(text, 8, encoding), target.write(text, 1, 2, encoding), target);
+      console.log(Buffer.alloc(9, text, encoding), target.fill('-_8', 2, encoding), bytes.indexOf('Pz4', encoding));
+      console.log(Buffer.from(encoding), target.write(encoding), target, Buffer.isEncoding(encoding + 's'));
+    }`,
   syntax: `#!/usr/bin/env node
     console.log(typeof once)
     import { once } from 'node:events'
