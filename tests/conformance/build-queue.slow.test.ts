@@ -1,6 +1,6 @@
 /** Replays what the queue checker finds on a real server, and runs the download there. */
 import { execFile } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { Redis } from 'ioredis';
@@ -106,16 +106,31 @@ test('a crash that the checker finds loses the job on real Redis, and our soluti
   expect((await replay(ours)).recovered).toBe('invoice');
 });
 
-function runDownload(file = fileBefore(7), url = real.socketPath) {
+function runDownload(file = fileBefore(7), url = real.socketPath, runner = []) {
   const { name, source } = withWorker(file);
   writeFileSync(`${folder}/${name}`, source);
-  return promisify(execFile)(process.execPath, [`${folder}/${name}`], { env: { REDIS_URL: url } });
+  return promisify(execFile)(process.execPath, [...runner, `${folder}/${name}`], { env: { REDIS_URL: url } });
 }
 
 test('the download runs its jobs in order, and can be run again as TypeScript', async () => {
   expect((await runDownload()).stdout).toBe('running reset1\nrunning backup1\nrunning reminder1\n');
   const source = fileBefore(7).source.replaceAll('(redis, id)', '(redis: any, id: string)');
   expect((await runDownload({ name: 'queue.ts', source })).stdout).toContain('running reminder2');
+});
+
+test.each([
+  ['an enum', 'enum State { Waiting }', 'enum is not supported'],
+  [
+    'a type that is imported without `type`',
+    `import { RedisOptions } from 'ioredis'; let options: RedisOptions;`,
+    'RedisOptions',
+  ],
+])('a download with %s needs tsx, as its page says', async (_, head, error) => {
+  expect(readFileSync('src/practice/build/ending/Ending.tsx', 'utf8')).toContain('npx tsx queue.mts');
+  const file = { name: 'queue.js', source: `${head}\n${fileBefore(7).source}` };
+  await expect(runDownload(file)).rejects.toMatchObject({ stderr: expect.stringContaining(error) });
+  const { stdout } = await runDownload(file, real.socketPath, ['node_modules/.bin/tsx']);
+  expect(stdout).toBe('running reset1\nrunning backup1\nrunning reminder1\n');
 });
 
 test('the download leaves a database with other data alone', async () => {

@@ -87,12 +87,16 @@ export function Ending({ file, ref }: EndingProps): ReactNode {
       <section>
         <h2>Run it on real Redis</h2>
         <p>
-          The download is your file with a small producer and worker at its end. If it is TypeScript, its name ends in{' '}
-          <code>.mts</code>, and Node 26 runs it directly. With Redis running, start it like this:
+          The download is your file with a small producer and worker at its end. With Redis running, start it like this:
         </p>
         <pre translate="no">{'npm install ioredis\nnode queue.mjs'}</pre>
         <p>
-          It uses database 15 on your own machine unless you set <code>REDIS_URL</code>. The first run refuses a
+          If it is TypeScript, its name ends in <code>.mts</code>. Node fails on some TypeScript, such as an enum or a
+          type that is imported without the <code>type</code> keyword, so use tsx:
+        </p>
+        <pre translate="no">{'npm install ioredis tsx\nnpx tsx queue.mts'}</pre>
+        <p>
+          The demo uses database 15 on your own machine unless you set <code>REDIS_URL</code>. The first run refuses a
           database that already holds keys. Later runs treat that database as their own, so keep other data out of it.
           If your file creates its own Redis client, the demo refuses to run.
         </p>

@@ -11,6 +11,8 @@ const BEFORE_LOAD = /(?<!\btypeof\s+)\b(?:import|require)\s*\(\s*$/;
 const BEFORE_TEST = /\b(?:instanceof|typeof)\s+$/;
 /** What can lie between a loaded module and the variable that holds it. */
 const WRAPPER = /^(?:Await|Member|Parenthesized)Expression$/;
+/** The braces of an import or an export, which only pass a name on. */
+const NAME_LIST = /^(?:Import|Export)Group$/;
 
 /**
  * Whether code uses a client class as a value, and so could connect to a database other than the one it is given.
@@ -50,7 +52,7 @@ export function hasOwnClient(source: string, skipFrom: number): boolean {
 
 /** A shorthand property, as in `{ Redis }`, reads a variable too. */
 const isRead = ({ name, parent, nextSibling }: SyntaxNode): boolean =>
-  name === 'VariableName' ? parent!.name !== 'ImportGroup' : name === 'PropertyDefinition' && !nextSibling;
+  name === 'VariableName' ? !NAME_LIST.test(parent!.name) : name === 'PropertyDefinition' && !nextSibling;
 
 /** Returns the declaration that only stores what `import()` or `require()` loads, if there is one. */
 function findHolder({ parent }: SyntaxNode): SyntaxNode | undefined {
