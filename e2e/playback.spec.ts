@@ -120,19 +120,19 @@ test('the clock shows its player for Play, but not for a claim', async ({ page }
   await expect(moment(figure)).toBeHidden();
 });
 
+/** Plays “Add audit” until the clock is between two seconds. */
+async function playBetweenSeconds(page: Page) {
+  const figure = await openPausedFigure(page, 'wake-up', SLEEP);
+  await button(figure, 'Add audit').click();
+  await expect(async () => {
+    await page.clock.runFor(50);
+    expect(await readClock(figure)).toMatch(/^4\.[3-8] s/);
+  }).toPass({ intervals: [0], timeout: 40_000 });
+  return figure;
+}
+
 test.describe('on a stopped clock', () => {
   test.use({ hasOwnBrowser: true });
-
-  /** Plays “Add audit” until the clock is between two seconds. */
-  async function playBetweenSeconds(page: Page) {
-    const figure = await openPausedFigure(page, 'wake-up', SLEEP);
-    await button(figure, 'Add audit').click();
-    await expect(async () => {
-      await page.clock.runFor(50);
-      expect(await readClock(figure)).toMatch(/^4\.[3-8] s/);
-    }).toPass({ intervals: [0], timeout: 40_000 });
-    return figure;
-  }
 
   test('Pause leaves the clock where it is, and quick presses of Resume and Pause move it on', async ({ page }) => {
     const figure = await playBetweenSeconds(page);
