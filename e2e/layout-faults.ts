@@ -20,16 +20,19 @@ export function findLayoutFaults(figure: Element): string[] {
     if (part.scrollHeight > part.clientHeight + 2) report('command cut off', part);
   for (const part of all('.command-summary, .wire-command')) {
     const lineWidth = (part.matches('.wire-command') ? part.closest('.command-log')! : part).clientWidth;
-    for (const walker = document.createTreeWalker(part, NodeFilter.SHOW_TEXT); walker.nextNode();) {
-      for (const { 0: word, index } of walker.currentNode.textContent!.matchAll(/[^ \n]+/g)) {
+    // A word can span several elements, so this finds the node and offset of each character.
+    const characters: [Node, number][] = [];
+    for (const walker = document.createTreeWalker(part, NodeFilter.SHOW_TEXT); walker.nextNode();)
+      for (let at = 0; at < walker.currentNode.textContent!.length; at++) characters.push([walker.currentNode, at]);
+    for (const { 0: word, index } of part.textContent.matchAll(/[^ \n]+/g)) {
+      const boxes = characters.slice(index, index + word.length).flatMap(([node, at]) => {
         const range = new Range();
-        range.setStart(walker.currentNode, index);
-        range.setEnd(walker.currentNode, index + word.length);
-        const pieces = [...range.getClientRects()];
-        const isSplit = pieces.some(({ top }) => top > pieces[0]!.top + 5);
-        if (isSplit && pieces.reduce((sum, { width }) => sum + width, 0) < lineWidth - 1)
-          report(`${word} broken`, part);
-      }
+        range.setStart(node, at);
+        range.setEnd(node, at + 1);
+        return [...range.getClientRects()].filter(({ width }) => width > 0);
+      });
+      const isSplit = boxes.some(({ top }) => top > boxes[0]!.top + 5);
+      if (isSplit && boxes.reduce((sum, { width }) => sum + width, 0) < lineWidth - 1) report(`${word} broken`, part);
     }
   }
   for (const part of all('.card-bar, .card-answers'))

@@ -3,8 +3,9 @@ import type { ReactNode } from 'react';
 
 /* oxlint-disable react/no-array-index-key -- the parts are never reordered */
 
-const keepUnits = (text: string): ReactNode =>
-  text.split(NUMBER_WITH_UNIT).map((part, index) =>
+/** Keeps each match on one line. @param pattern its only group must be the whole match */
+export const keepTogether = (text: string, pattern: RegExp): ReactNode =>
+  text.split(pattern).map((part, index) =>
     index % 2 === 0 ? (
       part
     ) : (
@@ -18,7 +19,7 @@ const keepUnits = (text: string): ReactNode =>
 export function Prose({ text }: { readonly text: string }): ReactNode {
   return text.split('`').map((part, index) =>
     index % 2 === 0 ? (
-      keepUnits(part)
+      keepTogether(part, NUMBER_WITH_UNIT)
     ) : (
       <code key={index} className={isShortCronPattern(part) ? 'unbroken' : undefined}>
         {part}
