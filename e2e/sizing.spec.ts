@@ -75,6 +75,8 @@ test('Back restores the calculator’s fields after a link to a heading', async 
   await calculator.scrollIntoViewIfNeeded();
   await rate.fill('777');
   await page.getByRole('link', { name: 'workers multiplied by concurrency' }).click();
+  // The new history entry is marked on `hashchange`, and a test can leave before a busy page has run that.
+  await page.waitForFunction(() => location.hash && history.state?.visit);
   await page.goto('/');
   await page.goBack();
   await calculator.scrollIntoViewIfNeeded();
