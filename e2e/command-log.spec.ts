@@ -78,3 +78,13 @@ test('on a phone of any width, a command only breaks between its words', async (
     expect((await takeSnapshot()).layoutFaults, `${width} px`).toEqual([]);
   }
 });
+
+test('on a phone of any width, the ladder shows the score and the job of its ZADD', async ({ page }) => {
+  const figure = await openFigure(page, 'ladder', '/r4-03/?ladder=3.move-welcome-2._end');
+  await expect(figure.locator('.command-summary')).toContainText(/ZADD \S+ \d+ welcome/);
+  const takeSnapshot = await snapshotsOf(page, 'ladder');
+  for (const width of [320, 344, 354, 360, 375, 384, 389, 390, 412]) {
+    await page.setViewportSize({ width, height: 664 });
+    expect((await takeSnapshot()).layoutFaults, `${width} px`).toEqual([]);
+  }
+});

@@ -17,6 +17,7 @@ import { expect, test, wake } from './fixtures.ts';
 import { expectNoShift, watchShifts } from './layout-shift.ts';
 
 const SMALL_PHONE = { width: 320, height: 700 };
+const NARROW_PHONE = { width: 360, height: 740 };
 const PHONE = { width: 390, height: 844 };
 const SIDEWAYS_PHONE = { width: 844, height: 390 };
 const LAPTOP = { width: 1366, height: 650 };
@@ -91,6 +92,8 @@ for (const { id, page: path, gestures } of FIGURES) {
     for (const [screen, name, expected] of [
       [LAPTOP, 'Back', states.toReversed()],
       [SMALL_PHONE, 'Forward', states],
+      [NARROW_PHONE, 'Back', states.toReversed()],
+      [PHONE, 'Forward', states],
     ] as const) {
       await page.setViewportSize(screen);
       const { geometry } = await takeSnapshot();

@@ -1,4 +1,5 @@
 /** The ten-minute tour, and the simple form of the card. */
+import { JOBS } from '#course/figures/shared/data/jobs.ts';
 import { expect, test, wake } from './fixtures.ts';
 import { findLayoutFaults } from './layout-faults.ts';
 
@@ -16,6 +17,7 @@ const STOPS = [
 for (const [width, height] of [
   [1366, 650],
   [390, 664],
+  [360, 664],
   [320, 720],
 ]) {
   test(`at ${width} px, each figure fits the window and makes its point with one control`, async ({ page }) => {
@@ -40,6 +42,21 @@ for (const [width, height] of [
     await expect(page).toHaveURL(/\/basics\//);
   });
 }
+
+test('the first clock shows its whole command on a phone, however many jobs are due', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/tour/');
+  const figure = page.getByRole('figure', { name: 'Time passes' });
+  await wake(figure);
+  for (const width of [320, 360, 375, 390]) {
+    await page.setViewportSize({ width, height: 664 });
+    for (const due of new Set(JOBS.map((job) => Math.ceil(job.due / 1000)))) {
+      await figure.getByRole('slider', { name: 'now' }).fill(String(due));
+      await expect(figure.getByLabel('Command and reply')).toContainText(String(due));
+      expect.soft(await figure.evaluate(findLayoutFaults), `${due} at ${width} px`).toEqual([]);
+    }
+  }
+});
 
 test('a figure is ready while the reader is still at the one before it', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });

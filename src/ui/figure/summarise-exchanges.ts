@@ -9,7 +9,7 @@ export interface Summary {
   readonly room: 'any' | 'wide' | 'none';
 }
 
-/** The command line's size in characters, at 390 px and in the narrowest card that has two lines. */
+/** How many characters are sure to fit on the command line, at 390 px and in the narrowest card that has two lines. */
 const NARROW = { columns: 32, lines: 3 };
 /** The same at 320 px. */
 const SMALLEST = { columns: 23, lines: 4 };
