@@ -184,6 +184,13 @@ test('a pause between two moments moves only the playhead, and shows no later ev
   expect(await readDrawing('3-6500_2e5')).toBe(await readDrawing('3'));
 });
 
+test('a link that is paused between two moments shows the faces of the playhead’s time', async ({ page }) => {
+  const figure = await openFigure(page, 'clock', '/r4-01/?clock=3._new.play._pause-5-1706648648_2e5._end');
+  const job = figure.locator('[data-job="digest"]');
+  await expect(job).toContainText('8 s late');
+  await expect(job.locator('svg')).toHaveAttribute('data-state', 'late');
+});
+
 test('a link that is paused during a claim resumes, and its button keeps the focus', async ({ page }) => {
   const figure = await openFigure(page, 'clock', '/r4/?clock=1.claim._pause-1');
   await button(figure, 'Resume').press('Enter');

@@ -26,7 +26,7 @@ function DrawFrame<State, Actions extends ActionArgs<Actions>>({
         {'Panel' in definition ? (
           <definition.Panel {...parts} />
         ) : (
-          <Stage height={definition.height}>{(size) => <definition.Drawing {...parts} {...size} />}</Stage>
+          <Stage height={definition.height}>{(size) => <definition.Drawing {...parts} {...size} time={time} />}</Stage>
         )}
       </PlayheadContext>
     </SpeedContext>

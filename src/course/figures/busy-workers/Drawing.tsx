@@ -49,12 +49,12 @@ function judge({ jobs, hasPriorities }: Run): Outcome {
  * forms a line in seconds, and the line lasts until the workers have had enough spare time to clear it.
  */
 export function Drawing({
-  frame,
+  frame: { state },
+  time,
   width,
   height,
   isNarrow,
 }: DrawingProps<BusyWorkersState, BusyWorkersActions>): ReactNode {
-  const { state, time = 0 } = frame;
   const { run, peak } = state;
   const layout = useMemo(() => layOut({ width, height, isNarrow }), [width, height, isNarrow]);
   const { margin } = layout;

@@ -5,7 +5,7 @@ import { listSleeps } from './sleeps.ts';
 
 function sleepsAfter(link: string) {
   const { state } = new Replay(clock, link).view().frame;
-  return listSleeps(state, state.due > 0).map(({ label, tone }) => `${label.join(' ')} (${tone})`);
+  return listSleeps(state, state.now, state.due > 0).map(({ label, tone }) => `${label.join(' ')} (${tone})`);
 }
 
 test.each([

@@ -22,7 +22,8 @@ const TICKS = range(OPENS, ENDS + 1, 10_000).map((time) => ({ time, label: forma
  * Both workers cross the same minute, and leave a dot for each Redis call. The poller's equal hops overshoot the due
  * times, so each job grows a red tail until the next hop lands. The sleeper's arcs land on them, so its jobs are on time.
  */
-export function Drawing({ frame, isMidway, ...size }: DrawingProps<PollOrSleepState, PollOrSleepActions>): ReactNode {
+export function Drawing(props: DrawingProps<PollOrSleepState, PollOrSleepActions>): ReactNode {
+  const { frame, time: playhead, isMidway, ...size } = props;
   const { state, keys, time = ENDS } = frame;
   const { interval, longest, jobs, poller, sleeper } = state;
   const { width, isNarrow } = size;
@@ -54,7 +55,7 @@ export function Drawing({ frame, isMidway, ...size }: DrawingProps<PollOrSleepSt
               x={tray.x + tray.height / 2 + 1}
               y={tray.y + tray.height - 3}
               scale={(tray.height - 8) / WORKER_SIZE.height}
-              mood={worst(time) >= NOTICEABLE ? 'worried' : idle}
+              mood={worst(playhead) >= NOTICEABLE ? 'worried' : idle}
             />
             <Label x={tray.x + tray.height * (width < TINY_BELOW ? 1 : 1.2)} y={middle - 18}>
               <b data-tone="ink">{name}</b>

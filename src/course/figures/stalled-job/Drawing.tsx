@@ -17,7 +17,7 @@ const HANDLE_LABELS = { kill: 'kill at', freeze: 'freeze at', sigterm: 'SIGTERM 
  * on that row, until a check finds it without a lock and drops it to worker B. The verdict adds up the two waits.
  */
 export function Drawing(props: DrawingProps<StalledState, StalledActions>): ReactNode {
-  const { frame, act, isBusy, isMidway, width } = props;
+  const { frame, time, act, isBusy, isMidway, width } = props;
   const { state, keys } = frame;
   const { settings } = state;
   const [at, setAt] = useEagerValue(settings.at, (value) => act('at', value), isBusy);
@@ -33,9 +33,10 @@ export function Drawing(props: DrawingProps<StalledState, StalledActions>): Reac
       <Axis scale={x} y={rows.axis} ticks={range(0, end + 1, 30)} format={(tick) => `${tick} s`} />
       <FirstWorker {...row} />
       <SecondWorker {...row} />
-      <Lock {...row} />
-      <Checks {...row} />
-      {isMidway && <TimedPath d={(time) => `M${x(time)},${rows.handle}V${rows.workerB}`} weight={1} />}
+      {/* Renewals and routine checks have no moments of their own. */}
+      <Lock {...row} now={time} />
+      <Checks {...row} now={time} />
+      {isMidway && <TimedPath d={(now) => `M${x(now)},${rows.handle}V${rows.workerB}`} weight={1} />}
       {row.now >= (second?.from ?? first.to) && (
         <Verdict x={width / 2} y={rows.verdict} anchor="middle" {...outcomeOf(state)} />
       )}

@@ -23,7 +23,7 @@ export const NARROW: typeof WIDE = {
 
 export interface RowProps {
   readonly state: StalledState;
-  /** The current frame's time, in seconds. Nothing later is drawn. */
+  /** In seconds. Nothing later is drawn. */
   readonly now: number;
   readonly layout: typeof WIDE;
   readonly x: ScaleLinear<number, number>;

@@ -31,8 +31,8 @@ const describeLateness = (seconds: number): string => (seconds > 0 ? `${seconds}
  * passes it and it turns red. With one, a bell slides down to the worker, the sleep is cut off, and a shorter one ends
  * exactly under `audit`.
  */
-export function Drawing({ frame, isNarrow }: DrawingProps<WakeUpState, WakeUpActions>): ReactNode {
-  const { state, keys, time: now = state.now } = frame;
+export function Drawing({ frame, time: now, isNarrow }: DrawingProps<WakeUpState, WakeUpActions>): ReactNode {
+  const { state, keys } = frame;
   const members = keys.sortedSet(MAIL.delayed);
 
   const jobs = members.map(({ member, score }): TimedJob => {
