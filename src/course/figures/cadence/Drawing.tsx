@@ -7,9 +7,9 @@ import { count } from '#lib/words.ts';
 import { scaleLinear, type ScaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
 import { OPENS } from '../shared/data/jobs.ts';
-import { END, KNOB, layOut, SLOTS, type Layout } from './layout.ts';
+import { KNOB, layOut, SLOTS, type Layout } from './layout.ts';
 import { Rows } from './Rows.tsx';
-import { activeAt, EVERY, mostAtOnce, numberOf, skippedSlots } from './runs.ts';
+import { activeAt, END, EVERY, mostAtOnce, numberOf, skippedSlots } from './runs.ts';
 import { cadence, type CadenceActions, type CadenceState } from './scenario.ts';
 
 type Props = DrawingProps<CadenceState, CadenceActions>;
@@ -26,8 +26,8 @@ const secondsFrom = (origin: number, x: Layout['x']): ScaleLinear<number, number
  * it really starts, frowns if that is late, and its successor appears. A slot that was passed over is crossed out.
  */
 export function Drawing(props: Props): ReactNode {
-  const { frame, act, width, isMidway } = props;
-  const { state, time = OPENS } = frame;
+  const { frame, time, act, width, isMidway } = props;
+  const { state } = frame;
   const { absence } = state;
   const layout = layOut(props);
   const { x, top, floor, left, worker } = layout;

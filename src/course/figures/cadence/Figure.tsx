@@ -3,7 +3,7 @@ import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
 import { Drawing } from './Drawing.tsx';
 import { HEIGHT } from './layout.ts';
-import { EVERY } from './runs.ts';
+import { EVERY, runsOf } from './runs.ts';
 import { cadence, type CadenceActions, type CadenceState } from './scenario.ts';
 
 type Props = PartProps<CadenceState, CadenceActions>;
@@ -52,8 +52,11 @@ export default defineFigure(cadence, {
   description:
     'A timeline with one row for each minute at which a job is due. When the worker runs one job at a time, slow runs start late and some are skipped. When it runs three at a time, they overlap.',
   prompt: 'Run the schedule, and count the runs.',
-  followUp: ({ state }) =>
-    state.concurrency === 1 && state.length > EVERY && 'Turn on “3 at a time”, so that no run has to wait.',
+  followUp({ state }) {
+    if (state.concurrency > 1 || state.length <= EVERY) return false;
+    const isEnough = runsOf({ ...state, concurrency: 3 }).every(({ slot, taken }) => taken === slot);
+    return `Turn on “3 at a time”, ${isEnough ? 'so that no run has to wait' : 'and compare the result'}.`;
+  },
   hasPlayer: true,
   keyCommands: ['ZSCORE', 'ZADD'],
   scenery: 'timeline',

@@ -2,10 +2,9 @@ import type { StageSize } from '#ui/drawing/index.ts';
 import { range } from 'd3-array';
 import { scaleLinear, type ScaleLinear } from 'd3-scale';
 import { OPENS } from '../shared/data/jobs.ts';
-import { EVERY, numberOf, SPAN } from './runs.ts';
+import { END, EVERY, numberOf } from './runs.ts';
 
 export const HEIGHT = { wide: 424, narrow: 380 };
-export const END = OPENS + SPAN;
 export const SLOTS = range(OPENS, END, EVERY);
 /** The diameter of the knob that resizes the first bar, in px. */
 export const KNOB = 32;

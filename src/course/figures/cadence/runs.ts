@@ -5,8 +5,8 @@ import { OPENS } from '../shared/data/jobs.ts';
 
 /** The schedule's interval, in ms. */
 export const EVERY = MINUTE;
-/** The length of the timeline, in ms. */
-export const SPAN = 8 * MINUTE;
+/** When the timeline ends, in Unix ms. */
+export const END = OPENS + 8 * EVERY;
 
 /** The reader's settings. Durations are in ms. */
 export interface Plan {
@@ -27,20 +27,30 @@ export interface Run {
   readonly next: number;
 }
 
-/** Every run on the timeline. Each starts as soon as it is due and the worker has capacity. */
-export function runsOf({ length, absence, concurrency }: Plan): Run[] {
+/** Every run that is due on the timeline. Each starts as soon as it is due and the worker has capacity. */
+function scheduleRuns({ length, absence, concurrency }: Plan): Run[] {
   const freeAt = Array.from({ length: concurrency }, () => OPENS + absence);
   const runs: Run[] = [];
   let slot = OPENS;
-  for (;;) {
+  while (slot < END) {
     const lane = freeAt.indexOf(Math.min(...freeAt));
     const taken = Math.max(slot, freeAt[lane]!);
-    if (taken >= OPENS + SPAN) return runs;
     const next = nextEverySlot(slot, { every: EVERY }, taken).slot;
     runs.push({ slot, taken, ended: taken + length, next });
     freeAt[lane] = taken + length;
     slot = next;
   }
+  return runs;
+}
+
+/** Every run that starts on the timeline. */
+export function runsOf(plan: Plan): Run[] {
+  return scheduleRuns(plan).filter(({ taken }) => taken < END);
+}
+
+/** The timeline's slots that will be skipped by a run that is still waiting when it ends. */
+export function slotsSkippedLater(plan: Plan): number[] {
+  return skippedSlots(scheduleRuns(plan).filter(({ taken }) => taken >= END)).filter((slot) => slot < END);
 }
 
 /** A slot's number on the timeline, from 1. */

@@ -7,6 +7,7 @@ import { Queue, Worker } from 'bullmq';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { OPENS } from '../shared/data/jobs.ts';
+import Figure from './Figure.tsx';
 import { EVERY, mostAtOnce, overlapsOf, runsOf, skippedSlots, type Plan } from './runs.ts';
 import { cadence } from './scenario.ts';
 
@@ -50,8 +51,36 @@ test.each([
   ['1.concurrency-3', 'Runs take 90 s but are still due every 60 s, so up to 2 overlap and no run is skipped.'],
   ['1.length-30.absence-290', 'After an outage of 290 s, runs 2, 3, 4 and 5 are skipped.'],
   ['1.absence-30', 'With an outage of 30 s and each run taking 90 s, runs 4 and 7 are skipped.'],
+  [
+    '1.concurrency-3.length-240',
+    'Runs take 240 s but are still due every 60 s, so up to 3 overlap and run 8 will be skipped.',
+  ],
+  [
+    '1.length-240',
+    'Runs take 240 s but are still due every 60 s, so runs 3, 4 and 5 are skipped. Runs 7 and 8 will be skipped too.',
+  ],
 ])('%s ends on the cause and its effect', (link, sentence) => {
   expect(sentenceAfter(link)).toBe(sentence);
+});
+
+test.each([
+  ['1.length-75', true],
+  ['1.length-30.absence-90', true],
+  ['1.length-70', false],
+  ['1.concurrency-3.length-215', false],
+  ['1.concurrency-2.length-155', false],
+])('the challenge to skip one run needs one run at a time: %s gives %s', (link, isReached) => {
+  const goal = cadence.goals.find(({ name }) => name === 'skip-one');
+  expect(goal.isReached(new Replay(cadence, link).view().frame)).toBe(isReached);
+});
+
+test.each([
+  ['1.play', 'so that no run has to wait'],
+  ['1.length-180', 'so that no run has to wait'],
+  ['1.length-181', 'and compare the result'],
+  ['1.absence-30', 'and compare the result'],
+])('after %s, the prompt only promises what three at a time will do', (link, ending) => {
+  expect(Figure.definition.followUp(new Replay(cadence, link).view().frame)).toBe(`Turn on “3 at a time”, ${ending}.`);
 });
 
 describe('BullMQ’s worker on a real server', () => {
@@ -90,6 +119,35 @@ describe('BullMQ’s worker on a real server', () => {
     const slots = await realSlots(real, { every: EVERY }, { from: OPENS, runs: runs.length, lateness });
     expect(slots).toEqual(runs.map(({ slot }) => slot));
   });
+
+  test.each([
+    [1, 0],
+    [3, 0],
+    [1, 90],
+    [2, 90],
+    [1, 300],
+  ])(
+    'skips the runs that the sentence names, with %i at a time after an outage of %i s',
+    async (concurrency, outage) => {
+      for (let seconds = 65; seconds <= 240; seconds += 5) {
+        const freeAt = Array(concurrency).fill(OPENS + outage * 1000);
+        function lateness(_, slot) {
+          const start = Math.max(slot, freeAt.shift());
+          freeAt.push(start + seconds * 1000);
+          return start - slot;
+        }
+        const ran = minutes(await realSlots(real, { every: EVERY }, { from: OPENS, runs: 8, lateness }));
+        const skipped = [1, 2, 3, 4, 5, 6, 7, 8].filter((number) => !ran.includes(number - 1));
+        const sentence = sentenceAfter(`1.concurrency-${concurrency}.absence-${outage}.length-${seconds}`);
+        const named =
+          sentence
+            .match(/(?<=runs? )\d.*? skipped/gi)
+            ?.join()
+            .match(/\d/g) ?? [];
+        expect(named.map(Number), sentence).toEqual(skipped);
+      }
+    },
+  );
 
   /** Runs a 50 ms schedule until three runs overlap or `patience` ms pass, and returns the number of active runs. */
   async function runAtOnce(concurrency: number, patience: number, globalConcurrency = 100): Promise<number> {

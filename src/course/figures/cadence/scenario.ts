@@ -3,7 +3,17 @@ import { whole, type ActionContext, type Result, type Scenario } from '#engine/r
 import { formatSeconds } from '#lib/time.ts';
 import { list } from '#lib/words.ts';
 import { OPENS } from '../shared/data/jobs.ts';
-import { EVERY, mostAtOnce, numberOf, runsOf, skippedSlots, SPAN, type Plan, type Run } from './runs.ts';
+import {
+  END,
+  EVERY,
+  mostAtOnce,
+  numberOf,
+  runsOf,
+  skippedSlots,
+  slotsSkippedLater,
+  type Plan,
+  type Run,
+} from './runs.ts';
 
 export interface CadenceState extends Plan {
   /** The runs started so far. */
@@ -24,27 +34,31 @@ export type CadenceActions = {
 
 const ID = 'digest';
 
-const END = OPENS + SPAN;
 /** How long one interval takes to play, in ms. */
 const PACE = 1000;
 
-/** Names the skipped runs, as in “runs 5 and 8 are skipped”. */
-function describeSkipped(runs: readonly Run[]): string {
-  const numbers = skippedSlots(runs).map((slot) => String(numberOf(slot)));
-  if (numbers.length === 0) return 'no run is skipped';
-  return numbers.length === 1 ? `run ${numbers[0]} is skipped` : `runs ${list(numbers)} are skipped`;
+const nameRuns = (slots: readonly number[], noun = 'run'): string =>
+  `${noun}${slots.length === 1 ? '' : 's'} ${list(slots.map((slot) => String(numberOf(slot))))}`;
+
+/** Names the slots that are skipped and those that will be, as in “runs 4 and 5 are skipped. Run 8 will be skipped too”. */
+function describeSkipped(slots: readonly number[], later: readonly number[] = []): string {
+  if (slots.length === 0) return later.length === 0 ? 'no run is skipped' : `${nameRuns(later)} will be skipped`;
+  const skipped = `${nameRuns(slots)} ${slots.length === 1 ? 'is' : 'are'} skipped`;
+  return later.length === 0 ? skipped : `${skipped}. ${nameRuns(later, 'Run')} will be skipped too`;
 }
 
 /** The settings that shaped a whole timeline, and their effect. */
-function summarise({ length, absence }: Plan, runs: readonly Run[]): string {
+function summarise(plan: Plan, runs: readonly Run[]): string {
+  const { length, absence } = plan;
+  const [skipped, later] = [skippedSlots(runs), slotsSkippedLater(plan)];
   const [peak, takes] = [mostAtOnce(runs), formatSeconds(length)];
-  const effect = `${peak > 1 ? `up to ${peak} overlap and ` : ''}${describeSkipped(runs)}`;
+  const effect = `${peak > 1 ? `up to ${peak} overlap and ` : ''}${describeSkipped(skipped, later)}`;
   if (absence > 0) {
     const outage = `an outage of ${formatSeconds(absence)}`;
     return length > EVERY ? `With ${outage} and each run taking ${takes}, ${effect}.` : `After ${outage}, ${effect}.`;
   }
   if (length <= EVERY) return `Runs take ${takes}, so each one starts on time.`;
-  const link = peak > 1 || skippedSlots(runs).length > 0 ? 'so' : 'so some start late, although';
+  const link = peak > 1 || skipped.length + later.length > 0 ? 'so' : 'so some start late, although';
   return `Runs take ${takes} but are still due every ${formatSeconds(EVERY)}, ${link} ${effect}.`;
 }
 
@@ -57,9 +71,10 @@ function startRun(
   send('ZSCORE', MAIL.repeat, ID);
   send('ZADD', MAIL.repeat, run.next, ID);
   const late = run.taken === run.slot ? 'on time' : `${formatSeconds(run.taken - run.slot)} late`;
-  const hasSkipped = skippedSlots([run]).length > 0;
+  const skipped = skippedSlots([run]);
+  const hasSkipped = skipped.length > 0;
   const subject = state.absence > 0 && run.slot === OPENS ? 'After the outage, run' : 'Run';
-  const sentence = `${subject} ${numberOf(run.slot)} starts ${late}${hasSkipped ? `, so ${describeSkipped([run])}` : ''}.`;
+  const sentence = `${subject} ${numberOf(run.slot)} starts ${late}${hasSkipped ? `, so ${describeSkipped(skipped)}` : ''}.`;
   const until = runsOf(state)[state.runs.length]?.taken ?? END;
   const least = hasSkipped ? 1500 : 400;
   moment({ state, sentence, time: run.taken, ms: Math.max(((until - run.taken) / EVERY) * PACE, least) });
@@ -131,7 +146,10 @@ export const cadence: Scenario<CadenceState, CadenceActions> = {
     {
       name: 'skip-one',
       text: 'Run one at a time, and drag until only one run is skipped.',
-      isReached: ({ state }) => state.runs.length === runsOf(state).length && skippedSlots(state.runs).length === 1,
+      isReached: ({ state }) =>
+        state.concurrency === 1 &&
+        state.runs.length === runsOf(state).length &&
+        skippedSlots(state.runs).length + slotsSkippedLater(state).length === 1,
     },
   ],
 };

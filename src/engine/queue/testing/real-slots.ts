@@ -8,7 +8,7 @@ interface Plan {
   /** How many runs there are. */
   readonly runs: number;
   /** How long after its slot each run is taken, in ms. Left out: not at all. */
-  readonly lateness?: (run: number) => number;
+  readonly lateness?: (run: number, slot: number) => number;
 }
 
 /**
@@ -29,7 +29,7 @@ export async function realSlots(
     const slots: number[] = [];
     while (slots.length < runs) {
       const { next } = (await queue.getJobScheduler('digest'))!;
-      vi.setSystemTime(Math.max(next! + lateness(slots.length), Date.now()));
+      vi.setSystemTime(Math.max(next! + lateness(slots.length, next!), Date.now()));
       const job = await worker.getNextJob('token', { block: false });
       slots.push(Number(job!.id!.split(':').at(-1)));
     }
