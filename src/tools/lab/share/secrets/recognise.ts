@@ -2,8 +2,10 @@
 import { SECRET } from '#engine/diagnosis/index.ts';
 import { hasGeneratedPart, isPlainWords, wordsOf } from './shapes.ts';
 
+/** What a secret key is for. The short words must be whole, so that `assignKey` isn't one. */
+const KEY_USE = String.raw`encryption|signing|master|licen[cs]e|(?:^|_)(?:jwt|hmac|aes|enc|encrypt|cipher|sign)(?:_\d+)?`;
 const SECRET_NAME = new RegExp(
-  `(?:${SECRET}|(?:password|secret|api_?key)s|passcode|access_key_id|(?:^|_)(?:pw|salt)|(?:encryption|signing|master|licen[cs]e)_?key)$`,
+  `(?:${SECRET}|(?:password|secret|api_?key)s|passcode|access_key_id|(?:^|_)(?:pw|salt)|(?:${KEY_USE})_?key)$`,
 );
 /** Words that can follow a secret's name, as in `SECRET_KEY_BASE` or `passwordProd`. */
 const QUALIFIER =
@@ -32,6 +34,9 @@ const CRON = /^[\d*][\d*,/-]*(?: [\w*?,/#-]+){4,6}$/;
 const QUANTITY = /^-?[\d_.]{1,19} ?(?:ms|[smhdw]|[kmg]b|%)?$/i;
 const DURATION =
   /^(?:[1-9]\d{0,2}00|\d+000|[\d.]{1,6} ?(?:ms|[smhdwy]|(?:sec|second|min|minute|hr|hour|day|week|month|year)s?))$/i;
+
+/** A key of this length is replaced even if it is a number or the code repeats it. */
+const LONG_KEY = 16;
 
 const snakeCase = (name: string): string => wordsOf(name).join('_').toLowerCase();
 
@@ -83,6 +88,16 @@ export function isSecretSetting(name: string, value: string): boolean {
   return (
     !isSecretName(name) && (CREDENTIAL_WORD.test(snake) || (snake.endsWith('_key') && /^[^:]*\d[^:]*$/.test(value)))
   );
+}
+
+/**
+ * Whether a setting such as `WEBHOOK_KEY` may hold a key that someone chose. A colon suggests a Redis key instead.
+ * @param isInCode tests whether a text appears in the program's code
+ */
+export function isChosenKey(name: string, value: string, isInCode: (text: string) => boolean): boolean {
+  if (!endsWith(name, /_key$/) || DESCRIPTION.test(snakeCase(name)) || value.includes(':')) return false;
+  // With a placeholder for `SORT_KEY=createdAt`, the program would read the wrong field.
+  return value.length >= LONG_KEY || !(QUANTITY.test(value) || isInCode(value));
 }
 
 const hintsAtSecret = (snake: string): boolean =>

@@ -4,7 +4,7 @@ import { replaceLogins } from '#lib/url-login.ts';
 import { code, list } from '#lib/words.ts';
 import { withoutStandIns } from './markers.ts';
 import type { Cleaned, Write } from './placeholders.ts';
-import { isSecretSetting } from './recognise.ts';
+import { isChosenKey, isSecretSetting } from './recognise.ts';
 import { hasGeneratedPart } from './shapes.ts';
 import type { TextScanner } from './text.ts';
 
@@ -34,12 +34,13 @@ export function cleanSettings(
   const lines = assignments.flatMap((assignment) => {
     const { name, text, line } = assignment;
     const value = findWholeValue(assignment);
+    const role = isChosenKey(name, value, isUsed) ? 'password' : name;
     if (isUsed(name)) {
-      const cleaned = cleanValue(name, value, scanner, (marked) => write(marked, () => line));
+      const cleaned = cleanValue(role, value, scanner, (marked) => write(marked, () => line));
       return cleaned === value ? text : `${name}=${quote(cleaned)}`;
     }
     // What is dropped is searched too, because the code may repeat its secrets.
-    cleanValue(name, value, scanner, (marked) => marked);
+    cleanValue(role, value, scanner, (marked) => marked);
     // Lines of an unquoted key can end in `=`, which makes them look like settings.
     if (hasGeneratedPart(name)) hasComments = true;
     else unused.add(name);
