@@ -5,7 +5,7 @@ import { ancestor } from 'acorn-walk';
 import { expect, test } from 'vitest';
 import { createLibraryModules } from '#engine/runtime/libraries.ts';
 import { createGlobals } from '#engine/runtime/node/globals.ts';
-import { createBuiltins } from '#engine/runtime/node/require.ts';
+import { createBuiltins } from '#engine/runtime/node/builtins.ts';
 import { DEFAULT_SETTINGS } from '#engine/runtime/run-spec.ts';
 import { VirtualProcess } from '#engine/runtime/virtual-process.ts';
 import { buildLibraries } from '#site/build/bundle-libraries.ts';
@@ -98,7 +98,7 @@ test.each([
   ['var util = require("node:util"); (0, util.types.isPromise)(1);', 'util.types.isPromise'],
   ['var util = __toESM(require("util")); util.default.parseEnv("");', 'util.parseEnv'],
   ['const { types: { isProxy } } = require("util");', 'util.types.isProxy'],
-  ['function load() { return require("os").cpus(); }', 'os.cpus'],
+  ['function load() { return require("os").loadavg(); }', 'os.loadavg'],
   ['require("node:zlib");', 'zlib'],
   ['globalThis.process.cpuUsage();', 'process.cpuUsage'],
 ])('finds the missing part of Node in %s', (source, part) => {

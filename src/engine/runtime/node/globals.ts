@@ -46,7 +46,7 @@ export function createGlobals(process: VirtualProcess): Globals {
     Buffer,
     process: processObject,
     console: createConsole(process),
-    crypto: createWebCrypto(machine.random, (message) => process.addNotice(message)),
+    crypto: createWebCrypto(machine.random, timers, (message) => process.addNotice(message)),
     Math: extend(Math, { random: machine.random }),
     performance: {
       timeOrigin: startTime + machine.skew + process.startedAt,

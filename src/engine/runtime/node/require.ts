@@ -1,45 +1,15 @@
-import { Buffer } from './buffer.ts';
 import { loadLibraries, type Libraries } from '../libraries.ts';
 import { blameRefusedCommands } from '../refused-commands.ts';
 import { explainUnsupported } from '../modules/unsupported.ts';
 import type { VirtualProcess } from '../virtual-process.ts';
-import { assert } from './assert.ts';
-import { createCrypto } from './crypto.ts';
+import { createBuiltins } from './builtins.ts';
 import { createDotenv } from './dotenv.ts';
-import { events } from './events.ts';
 import type { Globals } from './globals.ts';
-import { path } from './path.ts';
 import type { ProcessObject } from './process.ts';
-import { createTimerPromises } from './timer-promises.ts';
-import { util } from './util.ts';
 
 const BULLMQ_SCRIPT = /^bullmq\/dist\/(?:cjs|esm)\/scripts(?:\/|$)/;
 
 export type Require = (name: string) => unknown;
-
-/** Node's built-in modules by name, without the `node:` prefix. */
-export function createBuiltins(process: VirtualProcess, globals: Globals): Record<string, unknown> {
-  const { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate } = globals;
-  const timers = { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate };
-  const promises = createTimerPromises(timers, () => process.now);
-  return {
-    assert,
-    'assert/strict': assert.strict,
-    buffer: { Buffer, constants: { MAX_STRING_LENGTH: 2 ** 29 - 24 } },
-    console: globals.console,
-    crypto: { ...createCrypto(process.machine.random), webcrypto: globals.crypto },
-    events,
-    os: { EOL: '\n', hostname: () => process.name, availableParallelism: () => 1 },
-    path,
-    'path/posix': path,
-    perf_hooks: { performance: globals.performance },
-    process: globals.process,
-    timers: { ...timers, promises },
-    'timers/promises': promises,
-    url: { URL, URLSearchParams, fileURLToPath: (url: string) => decodeURIComponent(new URL(url).pathname) },
-    util,
-  };
-}
 
 /** Only the libraries' timers can be skipped as polling. */
 function watchTimers({ pid, world: { idle } }: VirtualProcess, globals: Globals): Globals {

@@ -1,5 +1,6 @@
 import { LIMITS } from '../limits.ts';
 import type { VirtualProcess } from '../virtual-process.ts';
+import { invalidArgument } from './invalid-argument.ts';
 
 type Callback = (...args: unknown[]) => void;
 type Kind = 'timeout' | 'interval' | 'immediate';
@@ -39,7 +40,7 @@ export function createTimers(process: VirtualProcess): Timers {
     #hasRef = true;
 
     constructor(kind: Kind, callback: Callback, delay: number, args: unknown[]) {
-      if (typeof callback !== 'function') throw new TypeError('The "callback" argument must be of type function.');
+      if (typeof callback !== 'function') throw invalidArgument('callback', 'of type function');
       if (pending.size >= LIMITS.timers) process.meter.exceed('timers');
       this.#kind = kind;
       this.#delay = delay;

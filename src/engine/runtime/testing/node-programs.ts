@@ -53,6 +53,21 @@ export const PROGRAMS: Readonly<Record<string, string>> = {
     for (const check of [() => assert.equal(1, '1'), () => assert.deepEqual([1], [2]), () => assert.throws(() => {})]) {
       try { check(); } catch (error) { console.log(error.name, error.code); }
     }`,
+  callbacks: `
+    import { randomBytes, randomInt } from 'node:crypto'; import { debuglog, promisify } from 'node:util';
+    const bytes = promisify(randomBytes)(16).then((value) => console.log(value.length, Buffer.isBuffer(value)));
+    for (let turn = 0; turn < 10; turn++) await new Promise((done) => process.nextTick(done));
+    console.log('before the callback'); await bytes;
+    console.log(await promisify(randomInt)(1), await promisify(randomInt)(7, 8), randomInt(7, 8), randomBytes(2).length);
+    const log = debuglog('app', (faster) => console.log(typeof faster)); console.log('created'); log('a'); log('b');
+    try { promisify(undefined); } catch (error) { console.log(error.name, error.code); }
+    console.log(randomBytes(3, (error, value) => console.log(error, value.length)));`,
+  timingSafeEqual: `
+    import { timingSafeEqual } from 'node:crypto';
+    const values = [Buffer.from('ab'), Buffer.from('xaby').subarray(1, 3), Buffer.from('ac'), Buffer.from('a'), Uint16Array.of(0x6261),
+      Uint8Array.of(97, 98).buffer, new DataView(Uint8Array.of(0, 97, 98).buffer, 1), Buffer.alloc(0), 'ab', [97, 98], undefined];
+    for (const a of values) for (const b of values)
+      try { console.log(timingSafeEqual(a, b)); } catch (error) { console.log(error.name, error.code, error.message); }`,
   buffers: `
     const token = Buffer.from('hi?>>é').toString('base64url');
     console.log(token, Buffer.from(token, 'base64url').toString(), Buffer.from('é', 'latin1'));
