@@ -3,6 +3,11 @@ declare module 'virtual:lab-libraries' {
   export default source;
 }
 
+declare module 'virtual:lab-missing' {
+  const paths: readonly string[];
+  export default paths;
+}
+
 declare module 'events/events.js' {
   import { EventEmitter } from 'node:events';
   export default EventEmitter;

@@ -1,6 +1,8 @@
 import type { Plugin } from 'vite';
 import { cronSlots } from '#course/figures/cron-or-interval/cron-slots.ts';
 import { lineRuns } from '#course/figures/script/line-runs.ts';
+// oxlint-disable-next-line no-restricted-imports -- the entry point that runs programs needs these virtual modules
+import { listMissingBuiltins } from '#engine/runtime/node/list-missing.ts';
 import { readBullmqApi } from '#workbench/analysis/read-api.ts';
 import { bundleLibraries } from './bundle-libraries.ts';
 import { readBullmqLua } from '#course/lesson/code/bullmq-lua.ts';
@@ -14,6 +16,8 @@ const MODULES: Readonly<Record<string, (rest: string, watchFile: (file: string) 
   'virtual:cron-slots': cronSlots,
   /** The source text of bullmq and ioredis, for the lab. */
   'virtual:lab-libraries': () => bundleLibraries().source,
+  /** The parts of Node's modules that the lab lacks. */
+  'virtual:lab-missing': listMissingBuiltins,
   /** `virtual:lab-runs/NAME` has the prebuilt BullMQ runs of that figure. */
   'virtual:lab-runs/': async (figure, watchFile) => {
     const { runs, files } = await prebuildLabRuns(figure);

@@ -4,6 +4,7 @@ import { LESSONS, type JobRecord, type ProgramFile } from '#engine/runtime/index
 import type { Source } from '#workbench/analysis/ast/source.ts';
 import { explainClassAsClient } from './errors.ts';
 import { findLines, findOnlyLine } from './find-line.ts';
+import { findMissingBuiltin } from './missing-builtins.ts';
 import type { Note, ParsedRun } from './note.ts';
 import { describeQueue } from './queue-address.ts';
 
@@ -44,7 +45,7 @@ export function noteFailures({ spec, result, tabs }: ParsedRun): Note[] {
     }
   }
   const [bugs, others] = [[], []] as [Failures[], Failures[]];
-  for (const failures of groups.values()) (isBug(failures.message, spec.files) ? bugs : others).push(failures);
+  for (const failures of groups.values()) (isBug(failures.message, spec.files, tabs) ? bugs : others).push(failures);
   return [
     ...mergeIfMany(bugs).map((failures) => noteBug(failures, spec.files, tabs)),
     ...mergeIfMany(others).map((failures) => noteFailure(failures, spec.files)),
@@ -67,8 +68,9 @@ function undefinedName(message: string): string | undefined {
   return match?.[1] ?? match?.[2];
 }
 
-function isBug(message: string, files: readonly ProgramFile[]): boolean {
+function isBug(message: string, files: readonly ProgramFile[], tabs: readonly Source[]): boolean {
   if (!UNDEFINED_NAME.test(message) && !BUG.test(message)) return false;
+  if (findMissingBuiltin(message, tabs)) return false;
   // A message that is written out in the program was thrown on purpose.
   return findLines(files, (text) => text.includes(message)).length === 0;
 }

@@ -11,6 +11,7 @@ import { noteFailures } from './failures.ts';
 import { findOnlyLine } from './find-line.ts';
 import { noteRemovals, noteUntriedFailures, noteUnusedBackoff } from './job-options.ts';
 import { noteKnownErrors, redirectStalls } from './known-errors.ts';
+import { noteMissingBuiltins } from './missing-builtins.ts';
 import { noteAddsNotRun } from './not-run.ts';
 import type { Note } from './note.ts';
 import { noteQueues } from './queues.ts';
@@ -21,6 +22,7 @@ const MAX_PER_KIND = 5;
 const SIGNAL_EXIT_CODES = new Set([130, 143]);
 
 const FINDERS = [
+  noteMissingBuiltins,
   noteErrors,
   noteKnownErrors,
   noteExits,
