@@ -122,6 +122,7 @@ test.each([
   ['tier * 1e12 + now + backoffSeconds * 1000', 'solved', 'backoffSeconds'],
   ['priority * 1e12 + now + seconds * 1000', 'solved', 'seconds'],
   ['priority * 1e12 + now - boostMs + delay', 'solved', 'delay'],
+  ['(now + cooldown) * 100 + priority', 'solved', 'cooldown'],
   ['now + delay - priority * 600000', 'failed', 'delay'],
 ])('reports the due time or delay that %s combines with a priority', (text, result, dueTime) => {
   expect(run(text, NO_SETTINGS)).toMatchObject({ result, dueTime });
@@ -147,6 +148,8 @@ test.each([
   ['now + delay + rand', NO_SETTINGS],
   ['urgency * 1e12 + now + backoff * 1000', NO_SETTINGS],
   ['now - priority * boostMs', NO_SETTINGS],
+  ['now - priority * agingInterval', NO_SETTINGS],
+  ['now - priority * boostEvery', NO_SETTINGS],
   ['now - priority * boostSeconds * 1000', NO_SETTINGS],
   ['now - priority * minutes_per_level * 60000', NO_SETTINGS],
 ])('finds no due time or delay combined with a priority in %s with the settings %j', (text, settings) => {

@@ -44,7 +44,8 @@ const PRIORITY = /\b(?:p|pri|prio|priority|tier)\b/;
 const POINTS = /\b(?:points?|score|votes?|likes|wins|kills|xp|bid)\b/;
 const DURATION =
   /\b(?:delay|wait|elapsed|duration|lap|age|backoff|timeout|ttl|jitter|spent|taken|remaining|head start|penalty|offset)\b/;
-const NAMED_DELAY = /\b(?:delay|wait|backoff|timeout|ttl|attempts?|retry|retries)\b|^(?:time|millis|seconds|minutes)$/;
+const NAMED_DELAY =
+  /\b(?:delay|wait|backoff|timeout|ttl|(?<!age?ing )interval|cooldown|countdown|attempts?|retry|retries)\b|(?:^|repeat |opts )every$|^(?:time|millis|seconds|minutes)$/;
 // Any other amount of time, such as `head_start_ms`.
 const TIME_WITH_UNIT = /\b(?:seconds|minutes)\b|\S (?:ms|msec|millis|milliseconds|secs?|s|mins?|hours)$/;
 const DELAYS = [NAMED_DELAY, TIME_WITH_UNIT];

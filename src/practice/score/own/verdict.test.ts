@@ -46,6 +46,11 @@ test.each([
   ['p * 1e10 + (int) (System.currentTimeMillis() / 1000)', 'gets there in 2038'],
   ['p * 1e10 + Math.round(System.currentTimeMillis() / 1000.0)', 'the same second can tie'],
   ['Instant.now().minusSeconds(priority).toEpochMilli()', 'the effect of `priority` wasn’t checked'],
+  ['Date.now() + interval', 'the same `interval`'],
+  ['Date.now() + every', 'the same `every`'],
+  ['Date.now() + repeat.every', 'the same `repeat.every`'],
+  ['time.time() + cooldown', 'the same `cooldown`'],
+  ['Date.now() + countdown * 1000', 'the same `countdown`'],
   ['-now', 'Check that the question matches'],
 ])('gives %s a pass with conditions', (text, condition) => {
   expect(judge(text)).toEqual({
