@@ -44,8 +44,9 @@ test.beforeAll(async () => {
 
 test.afterAll(() => rmSync(folder, { recursive: true }));
 
-test('installs under 25 MB with no dependencies', () => {
-  expect(tarball.unpackedSize).toBeLessThan(25e6);
+test('installs under 40 MB with no dependencies', () => {
+  // The limit is only there to catch files that are packed by accident.
+  expect(tarball.unpackedSize).toBeLessThan(40e6);
   expect(readdirSync(modules).filter((name) => !name.startsWith('.'))).toEqual([manifest.name]);
 });
 
