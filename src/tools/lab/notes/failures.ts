@@ -21,7 +21,7 @@ interface Failures {
 // The record keeps an error's message but not its class, and each browser has its own wording.
 const UNDEFINED_NAME = /^([\w$]+) is not defined$|^Can't find variable: ([\w$]+)$/;
 const BUG =
-  /is not (a function|a constructor|iterable)|^Cannot (read|set|destructure) propert|^(undefined|null) is not an object|^can't access (property|lexical)|before initialization|^Assignment to constant|^invalid assignment to const|^WRONGTYPE |^ERR wrong number of arguments/;
+  /is not (a function|a constructor|iterable)|^Cannot (read|set|destructure) propert|^(undefined|null) is not an object|^can't access (property|lexical)|argument must be of type function|before initialization|^Assignment to constant|^invalid assignment to const|^WRONGTYPE |^ERR wrong number of arguments/;
 
 /** One note for each kind of error that failed an attempt. */
 export function noteFailures({ spec, result, tabs }: ParsedRun): Note[] {

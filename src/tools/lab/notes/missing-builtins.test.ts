@@ -62,6 +62,7 @@ test('follows a function that another tab passes on', async () => {
 test.each([
   ['a misspelt import', `import { scryptSinc } from 'node:crypto';`, 'scryptSinc();'],
   ['a misspelt method', `import crypto from 'node:crypto';`, 'crypto.scryptsync(); crypto.scryptSync();'],
+  ['a misspelt name that is promisified', `import { scrpyt } from 'crypto';`, `require('util').promisify(scrpyt);`],
   ['the wrong module', `import { scryptSync } from 'node:util';`, 'scryptSync();'],
   ['the global crypto, which lacks the function in Node too', '', 'crypto.scryptSync();'],
   ['another object’s method of the same name', `import os from 'os';`, 'job.data.type(); os.type();'],

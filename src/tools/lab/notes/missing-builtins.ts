@@ -29,7 +29,6 @@ const GLOBALS = new Map([
 ]);
 
 // The record keeps only an error's message, and each browser has its own wording.
-const MAY_BE_MISSING = /is not (?:a function|a constructor|iterable)|undefined|must be of type function/;
 /** Captures the expression that was undefined. */
 const NAMES_VALUE =
   /(?<![\w$.?])(?!undefined )([\w$.?]+)(?:\)? is (?:not a function|not a constructor|not iterable|undefined)|' as it is undefined)|evaluating 'new ([\w$.]+)/;
@@ -80,14 +79,16 @@ function isSpelling(text: string, node: AnyNode): boolean {
 
 /** Finds the use of a missing part of Node that explains an error message. A misspelt name is not one. */
 export function findMissingBuiltin(message: string, tabs: readonly Source[]): Use | undefined {
-  if (!MAY_BE_MISSING.test(message)) return undefined;
   const [value, property] = [capture(NAMES_VALUE, message), capture(NAMES_PROPERTY, message)];
+  const [isPromisified, isExtended] = [message.includes(NOT_PROMISIFIED), message.includes(NOT_EXTENDED)];
+  // Most messages are ordinary output, which isn't worth a search of the code.
+  if (!value && !property && !isPromisified && !isExtended) return undefined;
   return listUses(tabs).find(({ node }) => {
     const parent = parentOf(node)!;
     if (isSpelling(value, node)) return true;
     if (parent.type === 'MemberExpression') return property === keyOf(parent);
-    if (parent.type !== 'CallExpression') return 'superClass' in parent && message.includes(NOT_EXTENDED);
-    return message.includes(NOT_PROMISIFIED) && pathOf(parent.callee) === 'util.promisify';
+    if (parent.type !== 'CallExpression') return isExtended && 'superClass' in parent;
+    return isPromisified && pathOf(parent.callee) === 'util.promisify';
   });
 }
 
