@@ -39,8 +39,8 @@ test('the clock gives a late job a late face, and counts the outage up to the pl
 test('the clock lists the jobs of a crowd that are on either side of the playhead', async () => {
   const items = itemsOf(await drawAt('clock', '1.jobs-crowd.play', OPENS / 1000 + 200.5), 'delayed_queue');
   expect(items.map((item) => [item.includes('data-due'), /21:03:\d\d/.exec(item)[0]])).toEqual([
-    ...Array(6).fill([true, '21:03:20']),
-    ...Array(6).fill([false, '21:03:21']),
+    ...Array.from({ length: 6 }, () => [true, '21:03:20']),
+    ...Array.from({ length: 6 }, () => [false, '21:03:21']),
   ]);
 });
 
